@@ -10,6 +10,7 @@ internal static class DebateArea
     public static void AddDebate(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>().AddSingleton<DownloadAudit>();
+        builder.Services.AddSingleton<AnswerLinks>();
         builder.Services.AddSingleton<INoticeEmails, ThreadEmails>().AddSingleton<EmailedPostReader>().AddSingleton<WaitingEmails>();
         builder.Services.AddSingleton<IMailHandler, EmailedReplies>().AddSingleton<IMailHandler, EmailedDiscussions>();
         builder.Services.AddSingleton<IMailWriter, ReviewMailWriter>().AddSingleton<IMailWriter, PostedMailWriter>();
@@ -19,5 +20,6 @@ internal static class DebateArea
     {
         app.MapAttachments();
         app.MapUnread();
+        app.MapBillNumbers();
     }
 }

@@ -76,11 +76,12 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await member.Press("Start a discussion");
         await member.Fill("What is it about?", "Work program for the year");
         await member.Check("All members");
-        await member.Press("Start the discussion");
         await member.Choose("Stance", "For");
-        await member.Page.GetByLabel("Write to the committee").FillAsync("Water first.");
-        await member.Press("Post", "Edit");
+        await member.Page.GetByLabel("First post").FillAsync("Water first.");
+        await member.Press("Start the discussion", "Edit");
         await member.Page.GetByLabel("New text of your post").FillAsync("Water first, then waste.");
+        await member.Press("Save");
+        await member.Finds("This post is marked For");
         await member.Press("Save");
         await member.Sees("edited");
 
@@ -89,7 +90,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await chair.Page.GetByLabel("Why are you hiding it?").FillAsync("Off the subject.");
         await chair.Press("Hide this post");
         await chair.Finds("Hidden by");
-        await chair.Press("More", "Show again", "Close discussion", "Close this discussion", "Reopen discussion");
+        await chair.Press("More", "Show again", "Options", "Close discussion", "Close this discussion", "Reopen discussion");
         await member.Press("More", "Withdraw", "Yes, withdraw it");
         await chair.Finds("Withdrawn by its author");
     }

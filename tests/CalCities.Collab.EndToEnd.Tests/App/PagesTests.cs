@@ -18,7 +18,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
             "/hearings?bills=league", "/hearings?bills=area:eq",
             "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall", "/ledger", "/ledger/entries/1",
-            "/groups", "/groups/eq", "/groups/eq?tab=people", "/more", "/library",
+            "/groups", "/groups/eq", "/groups/eq?tab=people", "/more", "/library", "/threads/sb594-landfills/edit",
             "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
             "/bills/desk", "/bills/desk?list=city-priorities", "/bills/desk/report?list=city-priorities",
         ],

@@ -109,16 +109,16 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await member.Page.WaitForURLAsync("**/threads/new?to=delegate-002");
         await Expect(member.Page.GetByLabel("All members")).ToBeCheckedAsync();
         await member.Page.GetByLabel("What is it about?").FillAsync("Your hauling contract");
+        await member.Page.Locator("#live #group").SelectOptionAsync("eq");
         await member.Page.GetByLabel("Only this group and league staff").CheckAsync();
         await Press(member, "Start the discussion");
         await Expect(member.Page.GetByText("couldn’t read it").First).ToBeVisibleAsync();
 
         await member.Page.GetByLabel("All members").CheckAsync();
-        await Press(member, "Start the discussion");
         var mention = $"@Voting Delegate, {Demo.Personas.Find("delegate-002")!.City} ";
-        await Expect(member.WritingBox()).ToHaveValueAsync(mention);
-        await member.WritingBox().FillAsync($"{mention}could you share it?");
-        await member.PostButton().ClickAsync();
+        await Expect(member.Page.GetByLabel("First post")).ToHaveValueAsync(mention);
+        await member.Page.GetByLabel("First post").FillAsync($"{mention}could you share it?");
+        await Press(member, "Start the discussion");
         await asked.SignIn("delegate-002", "/inbox");
         await Expect(asked.Page.GetByText("mentioned you in “Your hauling contract”")).ToBeVisibleAsync();
         await member.Leave();

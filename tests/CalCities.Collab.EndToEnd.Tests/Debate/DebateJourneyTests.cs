@@ -72,7 +72,7 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Motions(member).GetByRole(AriaRole.Link, new() { Name = "On the agenda of" }).ClickAsync();
         await Decide(chair, member, await PlaceOf(chair, "SB 569"));
         await member.Page.GotoAsync(Thread);
-        await Expect(member.Posts().Locator(".happened")).ToContainTextAsync(["proposed motion 1", "was accepted", "recommended"]);
+        await Expect(member.Posts().Locator(".happened")).ToContainTextAsync(["was accepted", "recommended"]);
         await member.Loaded();
         await member.Page.Locator(".state a", new() { HasText = "Community Services recommended" }).ClickAsync();
         await Expect(Part(member, "What happened")).ToContainTextAsync($"Community Services recommended “{Motion}”");

@@ -78,10 +78,10 @@ public sealed partial class ThreadPageTests
 
         await Assertions.Expect(reader.Posts()).ToContainTextAsync("Said to a full hall.");
         Assert.Equal("1 new post", await reader.Page.Locator(".room > [role=status]").TextContentAsync());
-        await Assertions.Expect(reader.Page.Locator(".jumps")).ToContainTextAsync("9 posts");
-        await Assertions.Expect(reader.Page.Locator(".opening")).ToContainTextAsync("Section 42060");
-        await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n1"), "Off topic"));
-        await Assertions.Expect(reader.Page.Locator(".opening")).ToHaveCountAsync(0);
+        await Assertions.Expect(reader.Page.Locator(".room")).ToHaveAttributeAsync("data-count", "9");
+        await Assertions.Expect(reader.Page.Locator(".about [data-post=n2]")).ToHaveCountAsync(1);
+        await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n2"), "Off topic"));
+        await Assertions.Expect(reader.Page.Locator(".about [data-post=n2]")).ToHaveCountAsync(0);
         await reader.Leave();
     }
 

@@ -158,7 +158,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(phone.Page.Locator(".posts > li")).ToHaveCountAsync(2);
         await Assertions.Expect(phone.Posts()).ToBeHiddenAsync();
         await OpenTab(phone, "Posts");
-        await Assertions.Expect(Button(phone, "Agree 1")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Assertions.Expect(Button(phone, "Agree")).ToHaveAttributeAsync("aria-pressed", "true");
         await Assertions.Expect(Button(phone, "Quote")).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator("[data-row='2'] :is(.chip, .cited p, .words)"))
             .ToHaveTextAsync(["Chair", "▼ Against", "Rates rise.", "Do they?"]);

@@ -12,7 +12,7 @@ namespace CalCities.Collab;
 public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
 {
     private const int Posts = 13, Choices = 4;
-    private const string Post = "[data-local=post]", Sounding = "#motion-1 .option", Ballot = ".ballots .green";
+    private const string Post = "[data-local=post]", Sounding = "#card-motion-1 .option", Ballot = ".ballots .green";
 
     /// <summary>Takes the steps in sessionStorage's "plan", and lists in "refused" the buttons whose press was refused in words.</summary>
     private const string Person = """

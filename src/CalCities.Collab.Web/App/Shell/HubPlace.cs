@@ -68,6 +68,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
             IsFor = standing => AccountRights.GiveCode.Allows(AccountRights.Anywhere(standing)),
         },
         new(PlaceKind.Account, "Roadmap for new members", "/roadmap", "First steps"),
+        new(PlaceKind.Account, "My posts", "/me/posts", "What you wrote in discussions"),
         new(PlaceKind.Account, "Download your record", "/me/record", "What you wrote and did here"),
         new(PlaceKind.Account, "Tokens for programs", "/me/tokens", "Access to the API"),
 

@@ -17,7 +17,7 @@ public sealed partial class Discussion : LiveComponent
     internal static readonly PageTab[] PageTabs =
     [
         new("posts", "Posts"),
-        new("overview", "Overview and motions", "motion-", "poll-", "proposed-motions", "what-happened", "opening-question",
+        new("overview", "Overview", "motion-", "poll-", "proposed-motions", "what-happened",
             "where-we-stand", "thread-summary", "common-ground", "open-questions", "our-groups"),
     ];
 
@@ -39,6 +39,7 @@ public sealed partial class Discussion : LiveComponent
     private ElementReference postsElement;
     private PostId? postToFocus;
     private Refusal? draftRefusal;
+    private bool isMarkedUnread;
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
 
@@ -93,13 +94,12 @@ public sealed partial class Discussion : LiveComponent
     [JSInvokable]
     public void AtEnd(bool isInSight) => model?.IsEndInSight = isInSight;
 
-    /// <summary>Brings a post onto the page and gives it the focus; false if there is no such post.</summary>
+    /// <summary>Brings the post or card that an anchor names onto the page; false if there is none.</summary>
     [JSInvokable]
-    public bool Seek(string id)
+    public bool Seek(string anchor)
     {
-        if (model?.View.Find(new PostId(id)) is not { } post)
+        if (model?.PostAt(anchor) is not { } post)
             return false;
-        postToFocus = post.Id;
         Change(() => model.Show(post));
         return true;
     }
@@ -143,7 +143,7 @@ public sealed partial class Discussion : LiveComponent
         if (postToFocus is { } post && IsScriptStarted)
         {
             postToFocus = null;
-            await CallScript("show", post.Value);
+            await CallScript("show", $"post-{post}");
         }
     }
 
@@ -210,10 +210,22 @@ public sealed partial class Discussion : LiveComponent
 
     private async Task MarkRead(Versions seen)
     {
+        if (isMarkedUnread)
+            return;
         await Marks.MarkRead(Thread, seen);
         Inbox.Tell(Me);
         if (model?.MarkRead(seen) == true)
             Render();
+    }
+
+    /// <summary>It leaves the page, or the post would be read again at once.</summary>
+    private async Task MarkUnread()
+    {
+        isMarkedUnread = true;
+        if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
+            await Marks.MarkUnread(Thread, latest.Version);
+        Inbox.Tell(Me);
+        Navigation.NavigateTo("/threads?show=unread");
     }
 
     private async Task<Outcome> SendCommand(CommandId id, ThreadCommand command)
@@ -225,16 +237,21 @@ public sealed partial class Discussion : LiveComponent
 
     private async Task<Outcome> SendDraft(Draft draft, PostId? edited)
     {
-        ThreadCommand command = edited is { } post ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions) : Composer.PostOf(draft);
+        ThreadCommand command = edited is { } post
+            ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions) { Stance = MayEditStance(post) ? draft.Stance : null }
+            : Composer.PostOf(draft);
         var outcome = await Execute(Thread, draft.Command, command);
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
-        if (outcome is Outcome.Recorded && edited is null)
+        if (outcome is Outcome.Recorded && edited is null && draft.InReplyTo is null)
             model?.ShowLatest(Latest);
-        else if (outcome is Outcome.Recorded && model?.Reader.Form == (edited!.Value, RowForm.Edit))
+        else if (outcome is Outcome.Recorded && edited is { } saved && model?.Reader.Form == (saved, RowForm.Edit))
             model?.CloseForm();
         Render();
         return outcome;
     }
+
+    private bool MayEditStance(PostId post) => model?.View.Find(post) is { Stance: not Stance.Question }
+        && ThreadRights.MayTakeStance(model.Viewer.Standing, model.View.Head!.Group);
 
     private ThreadView LatestView() => thread!.View ?? ThreadView.Blank(Thread.Stream);
 

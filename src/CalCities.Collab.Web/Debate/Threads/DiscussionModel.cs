@@ -1,3 +1,4 @@
+using System.Globalization;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
@@ -13,7 +14,7 @@ internal sealed class DiscussionModel
     private FilteredPosts? filtered;
     private Versions read;
     private DateOnly today;
-    private ThreadLine[] lines = [];
+    private (PostId After, ThreadLine Line)[] lines = [];
 
     /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
     /// <param name="latest">How many of the latest posts it opens with.</param>
@@ -71,12 +72,21 @@ internal sealed class DiscussionModel
 
     public void SetFilter(PostFilter filter)
     {
-        var readBefore = read;
         Filter = filter;
-        filtered = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed)
-            ? null
-            : new(View, filter, isNew: post => post.Author != Viewer.Member && !readBefore.Contains(post.Version));
+        filtered = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed) ? null : new(View, filter, Viewer.Member, read);
     }
+
+    /// <summary>The post whose row holds what an address's anchor names: "post-a1", "number-12", "latest" or "card-poll-1".</summary>
+    public PostView? PostAt(string anchor) => anchor.Split('-', 2) switch
+    {
+        ["post", var id] => View.Find(new PostId(id)),
+        ["latest"] => View.Posts.LastOrDefault(),
+        ["number", var digits] when int.TryParse(digits, CultureInfo.InvariantCulture, out var number) =>
+            View.Posts.ElementAtOrDefault(number - 1),
+        ["card", var name] when View.Questions.FirstOrDefault(one => one.Question == GroupQuestion.Parse(name)).After is { } after =>
+            View.Find(after),
+        _ => null,
+    };
 
     /// <summary>Brings a post onto the page, and ends a filter that hides it.</summary>
     public void Show(PostView post)
@@ -118,6 +128,9 @@ internal sealed class DiscussionModel
             "show-history" => Reader.With(post.Id, row with { History = true }),
             "close-history" => Reader.With(post.Id, row with { History = false }),
             "show-who-agrees" => Reader.With(post.Id, row with { AllWhoAgree = true }),
+            "close-who-agrees" => Reader.With(post.Id, row with { AllWhoAgree = false }),
+            "show-replies" => Reader.With(post.Id, row with { Replies = true }),
+            "close-replies" => Reader.With(post.Id, row with { Replies = false }),
             "edit" => Reader with { Form = (post.Id, RowForm.Edit) },
             "hide" => Reader with { Form = (post.Id, RowForm.Hide) },
             "choose-question" => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
@@ -136,11 +149,11 @@ internal sealed class DiscussionModel
     public void SetRefusal(string anchor, Refusal? refusal) =>
         Reader = Reader with { Refusals = refusal is null ? Reader.Refusals.Remove(anchor) : Reader.Refusals.SetItem(anchor, refusal) };
 
-    /// <summary>Puts what happened to motions between the posts. New lines redraw their rows, so equal ones are left alone.</summary>
+    /// <summary>Puts cards and what happened between the posts. New lines redraw their rows, so equal ones are left alone.</summary>
     private void PlaceLines()
     {
-        ThreadLine[] now = isPage ? [.. ThreadLine.OfMotions(View), .. Progress?.Results ?? []] : [];
+        var now = isPage ? ThreadLine.In(View, Progress?.Results ?? []).ToArray() : [];
         if (!now.SequenceEqual(lines))
-            (lines, Reader) = (now, Reader with { Lines = ThreadLine.ByPost(View, now) });
+            (lines, Reader) = (now, Reader with { Lines = now.ToLookup(placed => placed.After, placed => placed.Line) });
     }
 }

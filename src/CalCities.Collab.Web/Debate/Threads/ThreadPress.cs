@@ -29,6 +29,8 @@ internal sealed record ThreadPress(string Action, string Anchor, string[] Seen)
         ("answer", not null, _) => [],
         ("unanswer", { } post, _) =>
             [.. reader.QuestionsIn(view).Where(one => one.Answer == post.Id).Select(one => new ThreadCommand.MarkAnswer(one.Id, null))],
+        ("set-stance", null, [var side]) when Enum.TryParse<Stance>(side, out var stance) => [new ThreadCommand.SetStance(stance)],
+        ("clear-stance", null, _) => [new ThreadCommand.SetStance(Stance.None)],
         ("set-support", null, [var version, var answer]) when Enum.TryParse<Support>(answer, out var support) =>
             [new ThreadCommand.Sound(AnchorNumber, Number(version), support)],
         ("clear-support", null, [var version, _]) => [new ThreadCommand.Sound(AnchorNumber, Number(version), null)],

@@ -1,6 +1,6 @@
-// What a discussion does without the server: a post's menu, Reply, Quote and a phone's tabs. What needs the circuit is in posts.js.
+// What a discussion does without the server: a post's menu, Reply, Quote, the place and a phone's tabs. The rest is in posts.js.
 import { composerIn } from './composer.js';
-import { notify } from './presses.js';
+import { notify, setText } from './presses.js';
 
 const maxQuoted = 300, maxPreview = 200;
 
@@ -15,11 +15,72 @@ export const actions = {
     },
     reply: button => cite(button, true),
     quote: button => cite(button, false),
+    quoteSelection(button) {
+        const words = selectedWords();
+        if (words) cite(words, false);
+        button.hidden = true;
+    },
+    find(button) {
+        actions.toggle(button);
+        openTab(/** @type {HTMLElement} */ (button.closest('.debate')), 'posts');
+        if (matchMedia('(hover: hover)').matches) button.nextElementSibling?.querySelector('input')?.focus({ preventScroll: true });
+    },
 };
+
+/** Where the title bar ends. @param {Element} section */
+export const upperEdge = section => Math.max(0, section.querySelector('.thread-bar')?.getBoundingClientRect().bottom ?? 0);
+
+/** The present text of the post in which something is selected. */
+function selectedWords() {
+    const selection = getSelection(), node = selection?.isCollapsed === false ? selection.getRangeAt(0).commonAncestorContainer : null;
+    const words = (node instanceof Element ? node : node?.parentElement)?.closest('.post > article > .words');
+    return words?.parentElement?.querySelector('[data-local="quote"]') ? words : null;
+}
+
+/** A phone has its own menu above the selection, so there the button is below it. */
+function placeQuoteButton() {
+    const button = /** @type {HTMLElement | null} */ (document.querySelector('.quote-selection:not(#live[hidden] *)'));
+    const box = selectedWords() && getSelection()?.getRangeAt(0).getBoundingClientRect();
+    if (!button || (!box && button.hidden)) return;
+    button.hidden = !box;
+    if (!box) return;
+    button.style.top = `${matchMedia('(hover: hover)').matches ? box.top - 50 : box.bottom + 24}px`;
+    button.style.left = `${Math.min(box.left, innerWidth - 100)}px`;
+}
+
+/** "19 of 22" names the first post in sight, or the last one at the end of the page. */
+function showPlace() {
+    const section = document.querySelector('.debate:not(#live[hidden] *)'), place = section?.querySelector('.place');
+    if (!section || !place) return;
+    const rows = /** @type {HTMLElement[]} */ ([...section.querySelectorAll('.posts > li')]), edge = upperEdge(section) + 40;
+    const isAtEnd = scrollY > 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 2;
+    const row = (!isAtEnd && rows.find(one => one.getBoundingClientRect().bottom > edge)) || rows.at(-1);
+    if (!row?.offsetParent) return;
+    const count = Math.max(Number(section.querySelector('.room')?.getAttribute('data-count')), Number(rows.at(-1)?.dataset.row));
+    setText(place, `${row.dataset.row} of ${count}`);
+}
+
+for (const type of ['scroll', 'selectionchange']) document.addEventListener(type, placeQuoteButton, { passive: true });
+for (const type of ['scroll', 'rowschanged']) document.addEventListener(type, showPlace, { passive: true });
+addEventListener('live', showPlace);
+
+// What is scrolled into view must clear the title bar (hub.css).
+const barSizes = new ResizeObserver(bars => {
+    const height = Math.max(...bars.map(bar => bar.target.getBoundingClientRect().height));
+    if (height) document.documentElement.style.setProperty('--thread-bar', `${height}px`);
+});
 
 /** @param {HTMLElement} section */
 export function start(section) {
     scrolled = {};
+    barSizes.disconnect();
+    for (const bar of section.querySelectorAll('.thread-bar')) barSizes.observe(bar);
+    section.querySelector('.place:empty')?.append(document.querySelector('#first-look .place')?.textContent ?? '');
+    showPlace();
+    // The press would otherwise end the selection that it quotes.
+    section.addEventListener('mousedown', event => {
+        if (/** @type {Element} */ (event.target).closest('.quote-selection')) event.preventDefault();
+    });
     section.addEventListener('pressed', event => {
         const button = /** @type {HTMLElement} */ (event.target), more = button.closest('.actions > .folded')?.previousElementSibling;
         if (!(more instanceof HTMLElement) || button.dataset.local === 'toggle') return;
@@ -34,10 +95,8 @@ export function start(section) {
 function cite(button, isReply) {
     const row = /** @type {HTMLElement} */ (button.closest('li.post')), text = row.querySelector('.words');
     const box = row.closest('.room')?.parentElement?.querySelector(':scope > .composer'), selection = getSelection();
-    if (!(box instanceof HTMLElement) || !text) {
-        const isClosed = document.querySelector('.closed-note');
-        return void notify(isClosed ? 'This discussion is closed.' : 'This page is still loading. Press again.');
-    }
+    if (row.closest('[data-closed]')) return void notify('This discussion is closed.');
+    if (!(box instanceof HTMLElement) || !text) return void notify('This page is still loading. Press again.');
     const range = selection?.rangeCount ? selection.getRangeAt(0) : null;
     const marked = range && text.contains(range.commonAncestorContainer) ? [...`${selection}`.trim()].slice(0, maxQuoted).join('') : '';
     const copy = /** @type {Element} */ (marked ? range?.cloneContents() : text.cloneNode(true));
@@ -54,7 +113,7 @@ function cite(button, isReply) {
  * @param {string} name
  */
 export function openTab(section, name) {
-    const tabs = section.querySelector(':scope > .tabs'), before = section.dataset.tab;
+    const tabs = section.querySelector('.thread-bar > .tabs'), before = section.dataset.tab;
     if (!tabs?.getClientRects().length || !before || before === name) return;
     scrolled[before] = scrollY;
     section.dataset.tab = name;

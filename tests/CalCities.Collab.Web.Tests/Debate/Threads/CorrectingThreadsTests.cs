@@ -69,6 +69,41 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         }
     }
 
+    [Fact]
+    public async Task A_moved_thread_goes_from_one_group_s_lists_search_and_inbox_to_the_other_s_and_a_removed_one_leaves_them()
+    {
+        var parks = new GroupId("cs");
+        var former = await league.Host.Join("former", "Mayor", "Weed", Duty.None, (Eq, Role.Member));
+        var (thread, author, file) = await Posted("moved", Readers.GroupOnly, "Wombats, @Mayor, Weed", former);
+        await league.Host.Do(parks, new GroupCommand.FillSeat(author, Role.Member));
+        using var current = await league.Host.Browser(await league.Host.Join("current", "Mayor", "Ojai", Duty.None, (parks, Role.Member)));
+        using HttpClient own = await league.Host.Browser(author), old = await league.Host.Browser(former);
+        var edit = $"/threads/{thread}/edit";
+
+        await own.Press(await own.Read(edit), "Move the discussion", ("group", "cs"));
+        await own.Press(await own.Read(edit), "Save the title", ("title", "Burrows"));
+
+        Assert.Equal((0, 4), (await Finds(old, "Wombats|Burrows"), await Finds(current, "Burrows")));
+        Assert.Contains("moved “Title of moved” to Community Services", await Text(old, "/inbox"), StringComparison.Ordinal);
+        Assert.Contains("Lodi · Community Services", await Text(current, "/search?q=wombats"), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.NotFound, await old.StatusOf(AttachmentFiles.AddressOf(thread, Post, file)));
+        Assert.Contains("Wombats", await Text(own, "/me/posts"), StringComparison.Ordinal);
+
+        await league.Host.Door.Execute(author, thread, new("withdraw"), new ThreadCommand.Withdraw(Post), Cancel);
+        var removed = await own.Press(await own.Read(edit), "Remove the discussion");
+        Assert.DoesNotMatch("Burrows", await Text(current, "/threads") + await Text(current, "/search?q=burrows"));
+        await own.Press(removed, "Reopen discussion");
+        Assert.Contains("Burrows", await Text(current, "/threads"), StringComparison.Ordinal);
+
+        async Task<int> Finds(HttpClient browser, string words)
+        {
+            await SearchIsCurrent();
+            string[] places = [$"/threads/{thread}", "/threads?show=all", "/search?q=wombats", "/inbox"];
+            var pages = await Task.WhenAll(places.Select(async place => await (await browser.Open(place)).Text()));
+            return pages.Count(page => words.Split('|').Any(word => page.Contains(word, StringComparison.Ordinal)));
+        }
+    }
+
     [Theory]
     [InlineData(Readers.GroupOnly, 1)]
     [InlineData(Readers.AllMembers, 0)]

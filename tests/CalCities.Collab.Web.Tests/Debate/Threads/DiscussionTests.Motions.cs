@@ -79,13 +79,13 @@ public sealed partial class DiscussionTests
 
         await Do(member, new ThreadCommand.Sound(1, 1, Support.OnlyWithChange));
         var page = await Show(chair, "#motion-1");
-        await Tap(page, "#motion-1", "I can support this 0");
-        await Reads(page, "#motion-1 .option", "I can support this 1", "Only with a change 1", "I can’t 0");
+        await Tap(page, "#card-motion-1", "I can support this 0");
+        await Reads(page, "#card-motion-1 .option", "I can support this 1", "Only with a change 1", "I can’t 0");
 
         await Tap(page, ".suggestion", "Accept");
-        await Reads(page, "#motion-1 .option", "I can support this 0", "Only with a change 0", "I can’t 0");
-        await Reads(page, "#motion-1 .choices > p.muted", "Not counted: 2 members who answered only on earlier wording.");
-        await Reads(page, "#motion-1 .choices .stale > p",
+        await Reads(page, "#card-motion-1 .option", "I can support this 0", "Only with a change 0", "I can’t 0");
+        await Reads(page, "#card-motion-1 .choices > p.muted", "Not counted: 2 members who answered only on earlier wording.");
+        await Reads(page, "#card-motion-1 .choices .stale > p",
             "You answered “I can support this” before this change. Please answer again.");
         await Reads(page, ".suggestion .warns",
             "This was suggested for version 1. Those words have changed since, so it no longer applies.");
@@ -105,10 +105,10 @@ public sealed partial class DiscussionTests
         await SubmitForm(page, "Start a straw poll");
         await Reads(page, "[id^=poll-] h3", "Who pays?", "When?");
 
-        await Tap(page, "#poll-3", "Friday, Jan 8, 2027 1");
-        await Tap(page, "#poll-3", "Tuesday, Jan 12, 2027, 2:30 p.m. 0");
+        await Tap(page, "#card-poll-3", "Friday, Jan 8, 2027 1");
+        await Tap(page, "#card-poll-3", "Tuesday, Jan 12, 2027, 2:30 p.m. 0");
         await hub.Door.Execute(Caller.InProcess(chair), Eq, new CommandId("off"), new GroupCommand.AllowSoundings(false));
-        await Reads(page, ".motions .option", "Friday, Jan 8, 2027 2", "Tuesday, Jan 12, 2027, 2:30 p.m. 1");
+        await Reads(page, ".question-card .option", "Friday, Jan 8, 2027 2", "Tuesday, Jan 12, 2027, 2:30 p.m. 1");
         Assert.Contains("has turned soundings and straw polls off", Words(page.Find(".motions")), StringComparison.Ordinal);
     }
 
@@ -127,9 +127,9 @@ public sealed partial class DiscussionTests
         await Do(chair, new ThreadCommand.Propose(null, InWords(FirstWording)));
         var page = await Show(colleague, "#motion-1");
 
-        await Tap(page, "#motion-1", "I can’t 0");
-        await Reads(page, "#motion-1 .choices [role=alert]", ThreadRefusals.AnswersFellowWarning.Sentence);
-        await Reads(page, "#motion-1 [aria-label='Open-meeting law']", "I understand, continue");
+        await Tap(page, "#card-motion-1", "I can’t 0");
+        await Reads(page, "#card-motion-1 [role=alert]", ThreadRefusals.AnswersFellowWarning.Sentence);
+        await Reads(page, "#card-motion-1 [aria-label='Open-meeting law']", "I understand, continue");
     }
 
     private static MotionWords InWords(string text) => new(null, "", text);

@@ -23,9 +23,7 @@ public sealed partial class DiscussionTests
         await Say(member, "q", "Who pays?", Stance.Question);
         await hub.CaughtUp();
         var page = await Show(chair);
-        Assert.Equal("Should rates follow costs?", Words(Region(page, "The question").QuerySelector(".words")!));
-        Assert.Contains("This requires two stances with 3 or more people each.", Words(Region(page, "Common ground")),
-            StringComparison.Ordinal);
+        Assert.Empty(page.FindAll("#common-ground"));
         Assert.Contains("Who pays? #8, Council Member, Arcata", Words(Region(page, "Open questions")), StringComparison.Ordinal);
 
         await Say(member, "turn", "I was wrong.", Stance.Against);

@@ -111,9 +111,9 @@ public sealed partial class DiscussionTests
         await Reads(page, ".posts .words", "Oppose it.");
 
         Assert.Equal(ThreadRefusals.EditedSince.Sentence, await Deliver(page, pressed));
-        await Reads(page, ".posts :is(.agreed, .refusal)", ThreadRefusals.EditedSince.Sentence);
+        await Reads(page, ".posts :is(.count-of, .refusal)", ThreadRefusals.EditedSince.Sentence);
         Assert.Equal("", await Press(page, "Agree"));
-        await Reads(page, ".posts :is(.agreed, .refusal)", "Mayor, Davis agrees");
+        await Reads(page, ".posts :is(.count-of, .refusal)", "1 agrees");
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed partial class DiscussionTests
 
         Assert.Equal("", await Deliver(page, "pick poll-1 0", "first", "again"));
         Assert.Contains("half an hour", await Deliver(page, "pick poll-1 0", attempt: "late"), StringComparison.Ordinal);
-        await Reads(page, "#poll-1 .option b", "0", "1");
+        await Reads(page, "#card-poll-1 .option b", "0", "1");
     }
 
     private async Task<IRenderedComponent<Composer>> Box(MemberId writer) => (await Show(writer, "textarea")).FindComponent<Composer>();

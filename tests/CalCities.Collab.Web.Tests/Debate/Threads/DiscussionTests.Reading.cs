@@ -32,7 +32,7 @@ public sealed partial class DiscussionTests
         await Say(member, "p13", "No", Stance.Against);
         await Say(member, "p14", "Yes", Stance.For);
         await page.WaitForAssertionAsync(() => Assert.Equal(["post-p3", "post-p6", "post-p9", "post-p12", "post-p14"], Shown(page)));
-        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Seek("p13"));
+        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Seek("number-13"));
         Assert.Equal(Numbers(1, 14), Shown(page));
         Assert.Equal("All", Words(page.Find(".kinds [aria-pressed=true]")));
     }
@@ -68,7 +68,7 @@ public sealed partial class DiscussionTests
         await Say(chair, "reply", "The state.", answering: "q");
         await Say(chair, "later", "Producers.");
         var other = await Show(await hub.Join("eq-member-02", "Mayor", "Eureka", Duty.None, (Eq, Role.Member)));
-        Assert.Equal(["Answer", "I’d like to know", "More", "Reply", "Agree", "More"],
+        Assert.Equal(["I’d like to know", "Answer", "More", "1 reply", "Agree", "Reply", "More"],
             other.FindAll("#post-q .actions > button, #post-reply .actions > button").Select(Words));
 
         var page = await Show(member);
@@ -103,13 +103,12 @@ public sealed partial class DiscussionTests
     [Fact]
     public async Task Whoever_opened_a_thread_is_following_it_and_stops_with_one_press()
     {
-        var page = await Show(chair, until: ".page-head use[href='icons.svg#check']");
+        var page = await Show(chair, until: ".thread-bar use[href='icons.svg#check']");
         await page.InvokeAsync(() => Button(page, "Following Who pays for the bins?, press to stop").ClickAsync(new()));
         await page.WaitForAssertionAsync(() => Assert.NotNull(Button(page, "Follow Who pays for the bins?")));
     }
 
-    private static Task Choose(IRenderedComponent<ThreadPage> page, string kind) =>
-        page.InvokeAsync(() => Button(page, kind).ClickAsync(new()));
+    private static Task Choose(IRenderedComponent<ThreadPage> page, string kind) => Tap(page, ".kinds", kind);
 
     private static Task Search(IRenderedComponent<ThreadPage> page, string typed) =>
         page.InvokeAsync(() => page.Find(".post-filters input").InputAsync(new() { Value = typed }));

@@ -88,7 +88,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Equal(Numbers(81, 280), Shown(page));
 
         var talk = page.FindComponent<Discussion>();
-        Assert.True(await page.InvokeAsync(() => talk.Instance.Seek("p5")));
+        Assert.True(await page.InvokeAsync(() => talk.Instance.Seek("post-p5")));
         Assert.Equal(Numbers(1, 60), Shown(page));
         Assert.False(await page.InvokeAsync(() => talk.Instance.Seek("nobody")));
     }
@@ -121,9 +121,10 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(member, "p1", "one");
         var page = await Show(chair);
         await Press(page, "Agree");
+        await Press(page, "1 agrees");
         Assert.Equal("Mayor, Davis agrees", Words(page.Find(".agreed")));
-        Assert.Equal("true", Button(page, "Agree 1").GetAttribute("aria-pressed"));
-        await Press(page, "Agree 1");
+        Assert.Equal("true", Button(page, "Agree").GetAttribute("aria-pressed"));
+        await Press(page, "Agree");
         Assert.Empty(page.FindAll(".agreed"));
     }
 
@@ -171,7 +172,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Empty(page.FindAll("#post-p1 .words"));
         await StateOutcome(page, "Close discussion", "");
         Assert.StartsWith("Closed by Mayor, Davis", Words(page.Find(".closed-note")), StringComparison.Ordinal);
-        Assert.Empty(page.FindAll("textarea"));
+        Assert.Contains("Your text is kept", Words(page.Find("[data-closed] .composer")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -179,7 +180,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await Say(chair, "p1", "one");
         var page = await Show(member);
-        Assert.Equal(["Reply", "Agree", "More", "Quote", "Propose a motion"], page.FindAll("#post-p1 .actions button").Select(Words));
+        Assert.Equal(["Agree", "Reply", "More", "Quote", "Propose a motion"], page.FindAll("#post-p1 .actions button").Select(Words));
         Assert.DoesNotContain(page.FindAll("button"), button => Words(button).Contains("thread", StringComparison.Ordinal));
 
         var stranger = await Show(new MemberId("follower"), "h1");
@@ -201,14 +202,14 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     }
 
     [Fact]
-    public async Task Of_many_who_agree_three_are_named_and_all_when_asked()
+    public async Task Those_who_agree_are_a_count_that_opens()
     {
         await Say(chair, "p1", "one");
         for (var i = 1; i <= 4; i++)
             await Do(await hub.Join($"eq-member-1{i}", "Mayor", $"City {i}", Duty.None, (Eq, Role.Member)), new ThreadCommand.Agree(new("p1")));
         var page = await Show(chair);
-        Assert.Equal("Mayor, City 1; Mayor, City 2; Mayor, City 3 and 1 more agreeShow all 4", Words(page.Find(".agreed")));
-        await Press(page, "Show all 4");
+        Assert.Empty(page.FindAll(".agreed"));
+        await Press(page, "4 agree");
         Assert.Equal("Mayor, City 1; Mayor, City 2; Mayor, City 3; Mayor, City 4 agree", Words(page.Find(".agreed")));
     }
 

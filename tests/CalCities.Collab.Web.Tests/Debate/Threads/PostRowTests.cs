@@ -31,8 +31,8 @@ public sealed class PostRowTests : BunitContext
         SharedHtml Of(string reader) => shared.Html(Reader(reader).LookOf(shared));
 
         Assert.Same(Of("one"), Of("another"));
-        Assert.Equal(["Reply", "Agree 1", "More"], Buttons(Of("one")));
-        Assert.Equal(["Reply", "Edit", "More"], Buttons(Of("m")));
+        Assert.Equal(["Agree", "Reply", "More", "1 agrees"], Buttons(Of("one")));
+        Assert.Equal(["Edit", "Reply", "More", "1 agrees"], Buttons(Of("m")));
 
         IEnumerable<string> Buttons(SharedHtml row) => Shown([row]).FindAll(".actions > button").Select(one => one.TextContent);
     }
@@ -44,10 +44,11 @@ public sealed class PostRowTests : BunitContext
         var by = new Byline(Hostile, "</b><script>", Role.Member, Duty.None);
         var view = With(Thread(0), Posted(1, Hostile) with { By = by }, new ThreadEvent.Agreed(new("p1"), by),
             Posted(2, "No.") with { Quote = new Quote(new("p1"), 0, 0, Hostile.Length) });
-        var block = Block(view);
+        var reader = Reader("one").With(new("p1"), new(History: false, AllWhoAgree: true));
+        var block = Shown([.. SharedBlock.Of(view, 0, Alone.Today).Posts.Select(post => post.Html(reader.LookOf(post)))]);
         Assert.Equal(
             (by.DisplayName, $"Quoting {by.DisplayName}", Hostile, $"{by.DisplayName} agrees"),
-            (Text(".by b"), Text(".cited a"), Text(".cited p"), Text(".agreed span")));
+            (Text(".by b"), Text(".cited a"), Text(".cited p"), Text(".agreed")));
         Assert.Equal("Post 1 by " + by.DisplayName, block.Find("article").GetAttribute("aria-label"));
         Assert.Empty(block.FindAll("img, script"));
 

@@ -50,6 +50,22 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_reply_to_an_email_from_before_a_move_waits_for_its_author()
+    {
+        var parks = (await hub.NewGroup("Parks")).Id;
+        foreach (var member in new[] { group.Chair, group.Ana })
+            await hub.Host.Do(parks, new GroupCommand.FillSeat(member, Role.Member));
+        await hub.CaughtUp();
+
+        await hub.Do(group.Chair, group.Thread, new ThreadCommand.Move(parks));
+        using var reply = toAna.Reply("Haulers should.");
+        await hub.Receive(reply);
+
+        Assert.Empty(await Replies());
+        Assert.Contains("has moved to Parks", (await hub.Next(group.Ana, "reply")).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Neither_a_copied_colleague_nor_a_forger_nor_an_out_of_office_reply_posts()
     {
         using MimeMessage copied = toAna.Reply("I agree.", from: MailingHost.AddressOf(group.Ben)), forged = toAna.Reply("I resign.");

@@ -121,7 +121,12 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await SignIn(chair);
         var (view, debater) = await Look(chair);
         var motion = Render<ProposedMotion>(p => p.Add(c => c.View, view).Add(c => c.Number, 1).Add(c => c.Proposal, view.Proposals[0])
-            .Add(c => c.In, new Drafting(debater, Trees, view.Head!, IsOpen: true, TakesPositions: true, SoundingsAreOff: false)));
+            .Add(c => c.In, new Drafting(debater, Trees, view.Head!, IsOpen: true, TakesPositions: true, SoundingsAreOff: false)
+            {
+                Seats = new Dictionary<string, Held>(StringComparer.Ordinal),
+                KeepsTextOutOfEmail = false,
+                Requests = [],
+            }));
         await CallFirstItem(June, eq);
         await Act(clerk, June, new MeetingCommand.MakeMotion(vice, MotionKind.Main, OperativeWords.AdoptCalendar) { SecondedBy = chair });
 

@@ -12,7 +12,8 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Writes a thread's notices as an email with whole posts, which its reader can answer.</summary>
-internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, ReplyKeys keys, IOptions<MailSettings> settings) : INoticeEmails
+internal sealed class ThreadEmails(
+    LiveTopics topics, IGrainFactory grains, ReplyKeys keys, AnswerLinks links, IOptions<MailSettings> settings) : INoticeEmails
 {
     /// <summary>A digest has many threads, and mail programs cut off a long email. The newest posts stay.</summary>
     private const int MaxPostsInDigest = 10;
@@ -31,6 +32,11 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
             rows = rows.RemoveAll(row => row.Type.IsBatched);
         if (rows.IsEmpty || await grains.FactOf(head.Group) is not { } group)
             return null;
+        var asked = rows is [var only] ? await links.Find(reader.Viewer, view, AskingNotices.QuestionOf(only.Notice)) : null;
+        // Someone who has answered is emailed only to correct an earlier email.
+        var isOwed = asked is not null && (rows[0].IsFollowUp || !asked.Open.IsAnsweredBy(reader.Viewer.Member));
+        if (rows[0].Type == AskingNotices.Requested && !isOwed)
+            return null;
         var button = reader.Link("Open the discussion", rows[0].Notice.Address);
         if (group.KeepsTextOutOfEmail)
         {
@@ -38,11 +44,13 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
             return new($"There is something new for you in {group.Name}.", [why], button);
         }
 
+        if (asked is not null)
+            return await links.Email(reader, asked, rows[0].Notice.Sentence);
         var posts = rows.Select(row => ThreadNotices.PostOf(row.Notice)).OfType<PostId>().Distinct().Select(id => view.Find(id)!).ToList();
         var heading = HeadingOf(rows, posts.Count, head.Title);
         var blocks = BlocksOf(reader, view, posts).Concat(rows.Where(row => ThreadNotices.PostOf(row.Notice) is null)
             .SelectMany(row => Other(view, row, isHeading: row.Notice.Sentence == heading)));
-        var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(reader, head, group.Name) };
+        var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(topics, reader.Viewer, head, group.Name) };
         return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, group.Name) : email;
     }
 
@@ -90,8 +98,8 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         return settings.Value.AddressFor(await keys.TagFor(new(member, view.Id.Value, stamp)));
     }
 
-    private async Task<string> ContextOf(MailReader reader, ThreadHead head, string group) =>
-        head.Bill is { } id && (await topics.Read(id, reader.Viewer)).View is { Number: not null } bill
+    internal static async Task<string> ContextOf(LiveTopics topics, Viewer viewer, ThreadHead head, string group) =>
+        head.Bill is { } id && (await topics.Read(id, viewer)).View is { Number: not null } bill
             ? $"{group} · {BillNames.WithSubject(bill)}"
             : group;
 
@@ -121,7 +129,8 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         var answered = (post.Quote?.Of ?? post.InReplyTo) is { } earlier ? view.Find(earlier) : null;
         string?[] details =
         [
-            California.DateAndTime(post.At), post.Stance == Stance.None ? null : StanceWords.Name(post.Stance),
+            California.DateAndTime(post.At),
+            post.Stance == Stance.None || post.IsStanceOfEarlierText ? null : StanceWords.Name(post.Stance),
             answered is null ? null : $"{(post.InReplyTo is null ? "quoting" : "replying to")} {answered.By.DisplayName}",
         ];
         return string.Join(" · ", details.OfType<string>());

@@ -4,8 +4,17 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>A post as the overview names it.</summary>
-public sealed record PostLine(PostId Id, int Number, string By, string Words, bool IsEdited);
+/// <summary>A post as the overview or a list of replies names it.</summary>
+public sealed record PostLine(PostId Id, int Number, string By, string Words)
+{
+    /// <summary>Two or three sentences.</summary>
+    private const int MaxWords = 200;
+
+    private static readonly Memo<Revision, PostLine> Known = new();
+
+    internal static PostLine Of(PostView post) =>
+        Known.Get(post.Text!, text => new(post.Id, post.Number, post.By.DisplayName, PostWords.Short(text.Body, MaxWords)));
+}
 
 /// <summary>How many people hold a stance.</summary>
 [StructLayout(LayoutKind.Auto)]
@@ -29,7 +38,7 @@ public sealed record QuestionLine(PostLine Post, int Others, int Replies);
 /// has not changed stays the same array, so a page can pass over it.
 /// </summary>
 internal sealed record SharedOverview(
-    ImmutableArray<SideCount> Sides, ImmutableArray<StanceMove> Moves, bool HasSides, ImmutableArray<PointLine> Common, int MoreCommon,
+    ImmutableArray<SideCount> Sides, ImmutableArray<StanceMove> Moves, ImmutableArray<PointLine> Common, int MoreCommon,
     ImmutableArray<PointLine> OfSides, ImmutableArray<QuestionLine> Questions, int OpenQuestions, int AnsweredQuestions)
 {
     /// <summary>Enough to grasp in a minute; the filter "Most agreed" has the rest.</summary>
@@ -38,11 +47,7 @@ internal sealed record SharedOverview(
     /// <summary>The filter "Questions" has all of them.</summary>
     public const int MaxQuestions = 30;
 
-    /// <summary>Two or three sentences.</summary>
-    private const int MaxWords = 200;
-
     private static readonly Memo<long, SharedOverview> Known = new();
-    private static readonly Memo<Revision, string> KnownWords = new();
 
     /// <summary>A thread's head is one object for all its versions and viewers.</summary>
     public static SharedOverview Of(ThreadView view) => Known.GetOrReuse(view.Head!, view.Version, (_, before) => Make(view, before));
@@ -50,16 +55,17 @@ internal sealed record SharedOverview(
     private static SharedOverview Make(ThreadView view, SharedOverview? before)
     {
         var (ground, questions) = (CommonGround.Of(view), Threads.OpenQuestions.Of(view));
+        // A top point needs sides to speak for, and someone's agreement to rank it.
+        var hasTopPoints = ground.HasSides && ground.OfSides.Any(point => !point.Post.Agreements.IsEmpty);
         var moves = view.Stances.Values.Where(held => held.First != held.Stance).CountBy(held => (held.First, held.Stance))
             .Select(move => new StanceMove(move.Key.First, move.Key.Stance, move.Value))
             .OrderByDescending(move => move.People).ThenBy(move => move.From).ThenBy(move => move.To);
         return new(
             Reuse(before?.Sides, CommonGround.Sides.Select(stance => new SideCount(stance, view.Count(stance)))),
             Reuse(before?.Moves, moves),
-            ground.HasSides,
             Reuse(before?.Common, ground.Points.Take(MaxCommon).Select(point => Point(point.Post, point.Shares))),
             Math.Max(0, ground.Points.Length - MaxCommon),
-            Reuse(before?.OfSides, ground.OfSides.Select(point => Point(point.Post, [point.Share]))),
+            Reuse(before?.OfSides, ground.OfSides.Where(_ => hasTopPoints).Select(point => Point(point.Post, [point.Share]))),
             Reuse(before?.Questions, Lines(view, [.. questions.Open.Take(MaxQuestions)])),
             questions.Open.Length,
             questions.Answered);
@@ -74,18 +80,15 @@ internal sealed record SharedOverview(
                 replies[question] = count + 1;
         }
 
-        return questions.Select(question => new QuestionLine(Line(question), question.Agreements.Length, replies[question.Id]));
+        return questions.Select(question => new QuestionLine(PostLine.Of(question), question.Agreements.Length, replies[question.Id]));
     }
 
     private static PointLine Point(PostView post, ImmutableArray<SideShare> shares)
     {
-        return new(Line(post), ShareOf(Stance.For), ShareOf(Stance.IfAmended), ShareOf(Stance.Against));
+        return new(PostLine.Of(post), ShareOf(Stance.For), ShareOf(Stance.IfAmended), ShareOf(Stance.Against));
 
         SideShare? ShareOf(Stance stance) => shares.Where(share => share.Stance == stance).Cast<SideShare?>().FirstOrDefault();
     }
-
-    private static PostLine Line(PostView post) => new(post.Id, post.Number, post.By.DisplayName,
-        KnownWords.Get(post.Text!, static text => PostWords.Short(text.Body, MaxWords)), post.Revisions.Length > 1);
 
     private static ImmutableArray<T> Reuse<T>(ImmutableArray<T>? before, IEnumerable<T> items)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
@@ -14,13 +15,14 @@ internal sealed class FilteredPosts
     private readonly PostKind kind;
     private readonly string[][] fragments;
     private readonly int? number;
-    private readonly Func<PostView, bool> isNew;
+    private readonly MemberId reader;
+    private readonly Versions read;
     private readonly List<int> places;
     private ThreadView last;
 
-    public FilteredPosts(ThreadView view, PostFilter filter, Func<PostView, bool> isNew)
+    public FilteredPosts(ThreadView view, PostFilter filter, MemberId reader, Versions read)
     {
-        (last, kind, this.isNew) = (view, filter.Kind, isNew);
+        (last, kind, this.reader, this.read) = (view, filter.Kind, reader, read);
         fragments = [.. SearchText.Fragments(SearchText.Words(filter.Typed))];
         if (filter.Typed.Trim() is ['#', .. var digits] && int.TryParse(digits, CultureInfo.InvariantCulture, out var asked))
             number = asked;
@@ -66,7 +68,8 @@ internal sealed class FilteredPosts
     private bool IsOfKind(PostView post) => kind switch
     {
         PostKind.All => true,
-        PostKind.New => isNew(post),
+        PostKind.New => post.Author != reader && !read.Contains(post.Version),
+        PostKind.Mine => post.Author == reader,
         _ when post.State != PostState.Standing => false,
         PostKind.For => post.Stance == Stance.For,
         PostKind.IfAmended => post.Stance == Stance.IfAmended,

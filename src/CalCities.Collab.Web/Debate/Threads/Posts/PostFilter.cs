@@ -21,4 +21,5 @@ public enum PostKind
     Against,
     Questions,
     MostAgreed,
+    Mine,
 }

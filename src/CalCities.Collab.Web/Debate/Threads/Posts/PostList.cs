@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
@@ -7,7 +8,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>The posts on a page, in their order. Pages that show the same part of the same filtered view share one list.</summary>
 internal sealed class PostList
 {
-    private static readonly Memo<(ImmutableArray<PostId>, DateOnly), ConcurrentDictionary<(int, int), PostList>> Windows = new(1);
+    private static readonly Memo<(ImmutableArray<PostId>, DateOnly, BillId?), ConcurrentDictionary<(int, int), PostList>> Windows = new(1);
     private static readonly Memo<object, SharedPost[]> Changes = new();
 
     /// <summary>Stands for this list as a key, so that no list keeps an earlier one alive.</summary>
@@ -31,7 +32,7 @@ internal sealed class PostList
     public List<int[]> NumberRanges { get; } = [];
 
     public static PostList Of(ThreadView view, PostWindow window, DateOnly today) => Windows
-        .Get(view.Posts, (view.Pins, today), static _ => new())
+        .Get(view.Posts, (view.Pins, today, view.Head?.Bill), static _ => new())
         .GetOrAdd((window.From, window.To), _ => new(view, Enumerable.Range(window.From, window.To - window.From), today));
 
     /// <summary>The posts that are new or have changed.</summary>

@@ -53,6 +53,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
     {
         IsMine = shared.Post.Author == Me,
         Agrees = shared.Agrees(Me),
+        AgreedEarlier = shared.AgreedEarlier(Me),
         IsFirstUnread = shared.Post.Id == FirstUnread,
         MayMarkAsAnswer = shared.Around.OpenQuestion is { } asked && MayMarkAnswerFor(asked.Author),
         FollowsQuestion = shared.Post.Number > FirstQuestion,
@@ -88,6 +89,7 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
 {
     public bool IsMine { get; init; }
     public bool Agrees { get; init; }
+    public bool AgreedEarlier { get; init; }
     public bool IsFirstUnread { get; init; }
     public bool MayMarkAsAnswer { get; init; }
     public bool FollowsQuestion { get; init; }
@@ -95,8 +97,8 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
     public bool MayReopen { get; init; }
 }
 
-/// <summary>What a reader has opened in a row: its earlier texts, and the names of everyone who agrees.</summary>
-public readonly record struct OpenedRow(bool History, bool AllWhoAgree);
+/// <summary>What a reader has opened in a row: its earlier texts, the names of those who agree, and its replies.</summary>
+public readonly record struct OpenedRow(bool History, bool AllWhoAgree, bool Replies = false);
 
 public enum RowForm
 {

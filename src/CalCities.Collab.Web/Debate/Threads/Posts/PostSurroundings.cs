@@ -21,10 +21,25 @@ public sealed record PostSurroundings(string? CitedName, string? Quoted, bool Is
     /// <summary>The questions that the post is marked as answering.</summary>
     public IReadOnlyList<LinkedPost> AnswerOf { get; init; } = Array.Empty<LinkedPost>();
 
+    /// <summary>Whom it replies to, if it quotes a post from outside that exchange.</summary>
+    public string? RepliedName { get; init; }
+
+    public PostReplies? Replies { get; init; }
+
+    /// <summary>The year by which bill numbers in its text are read, if its thread has a bill.</summary>
+    public int? BillYear { get; init; }
+
     public static PostSurroundings Of(ThreadView view, PostView post, DateOnly today)
     {
         var cited = (post.Quote?.Of ?? post.InReplyTo) is { } id ? view.Find(id) : null;
-        var around = new PostSurroundings(cited?.By.DisplayName, WordsOf(view, post, cited), view.Pins.Contains(post.Id), today);
+        var around = new PostSurroundings(cited?.By.DisplayName, WordsOf(view, post, cited), view.Pins.Contains(post.Id), today)
+        {
+            RepliedName = post.InReplyTo is { } parent && cited?.Id != parent && cited?.InReplyTo != parent
+                ? view.Find(parent)?.By.DisplayName
+                : null,
+            Replies = PostReplies.To(view, post),
+            BillYear = view.Head?.Bill?.Number?.FirstYear(),
+        };
         if (post.State != PostState.Standing)
             return around;
         return around with
@@ -59,4 +74,19 @@ public sealed record PostSurroundings(string? CitedName, string? Quoted, bool Is
 public sealed record LinkedPost(PostId Id, int Number, MemberId Author)
 {
     public static LinkedPost? To(PostView? post) => post is null ? null : new(post.Id, post.Number, post.Author);
+}
+
+/// <summary>The replies to a post that all readers see. Two are equal if they list the same.</summary>
+public sealed record PostReplies(IReadOnlyList<PostLine> Lines)
+{
+    /// <summary>Null if there are none.</summary>
+    public static PostReplies? To(ThreadView view, PostView post)
+    {
+        var standing = view.Replies.GetValueOrDefault(post.Id)?.Select(view.Find).Where(reply => reply!.State == PostState.Standing);
+        return standing?.Select(reply => PostLine.Of(reply!)).ToList() is [_, ..] lines ? new(lines) : null;
+    }
+
+    public bool Equals(PostReplies? other) => other is not null && Lines.SequenceEqual(other.Lines);
+
+    public override int GetHashCode() => Lines.Count;
 }

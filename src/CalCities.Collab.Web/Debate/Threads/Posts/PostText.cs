@@ -21,21 +21,21 @@ internal static class PostText
     internal const int MaxElements = 2_000;
 
     /// <summary>A revision is one object for all pages of a host, so each text is worked out once.</summary>
-    private static readonly Memo<Revision, string> Known = new();
+    private static readonly Memo<PostLinks?, string> Known = new();
 
     /// <summary>The same for the paragraphs of an edition.</summary>
     private static readonly Memo<string, string> KnownArticles = new();
 
     /// <summary>The words for a page to render.</summary>
-    internal static MarkupString Of(Revision text) =>
-        new(Known.Get(text, static text => $"<div class=\"words\">{Html(text.Body, text.Mentions)}</div>"));
+    internal static MarkupString Of(Revision text, PostLinks? links = null) =>
+        new(Known.Get(text, links, with => $"<div class=\"words\">{Html(text.Body, text.Mentions, links: with)}</div>"));
 
     /// <summary>What staff publish: as a post, and with its headings, links within the hub and the hub's own pictures.</summary>
     internal static MarkupString OfArticle(string body) =>
         new(KnownArticles.Get(body, static body => Html(body, [], isArticle: true)));
 
     /// <summary>Safe HTML of a post's Markdown. What can't be read as Markdown within the limits is shown as it was typed.</summary>
-    internal static string Html(string body, ImmutableArray<Mention> mentions, bool isArticle = false)
+    internal static string Html(string body, ImmutableArray<Mention> mentions, bool isArticle = false, PostLinks? links = null)
     {
         try
         {
@@ -59,7 +59,8 @@ internal static class PostText
                     FlattenHeadings(safe, root);
                 TidyLinks(root, isArticle);
                 WrapTables(safe, root);
-                Mark(safe, root, mentions);
+                PostLinks.MarkMentions(root, mentions, asLinks: links is not null);
+                links?.LinkNumbers(root);
                 return root.InnerHtml;
             }
         }
@@ -165,30 +166,6 @@ internal static class PostText
             frame.SetAttribute("tabindex", "0");
             table.Replace(frame);
             frame.Append(table);
-        }
-    }
-
-    /// <summary>Sets apart "@Mayor, Davis" wherever it stands in words, the longest name first; not in links and code.</summary>
-    private static void Mark(IHtmlDocument document, IElement root, ImmutableArray<Mention> mentions)
-    {
-        if (mentions.IsDefaultOrEmpty)
-            return;
-        foreach (var name in mentions.Select(mention => "@" + mention.Name).Distinct(StringComparer.Ordinal).OrderByDescending(name => name.Length))
-        {
-            foreach (var text in root.Descendants<IText>().Where(text => text.Data.Contains(name, StringComparison.Ordinal) && text.ParentElement is { } parent && parent.Closest("a, code, pre, b") is null).ToArray())
-            {
-                var pieces = text.Data.Split(name);
-                List<INode> nodes = [document.CreateTextNode(pieces[0])];
-                foreach (var piece in pieces[1..])
-                {
-                    var mark = document.CreateElement("b");
-                    mark.ClassName = "mention";
-                    mark.TextContent = name;
-                    nodes.AddRange([mark, document.CreateTextNode(piece)]);
-                }
-
-                text.Replace([.. nodes]);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
@@ -12,7 +13,7 @@ public sealed class SharedBlock
     public const int Length = 10;
 
     /// <summary>Viewers who may read other words have another list of posts.</summary>
-    private static readonly Memo<(ImmutableArray<PostId> Pins, DateOnly Today), ConcurrentDictionary<int, SharedBlock>> ByList = new(1);
+    private static readonly Memo<(ImmutableArray<PostId>, DateOnly, BillId?), ConcurrentDictionary<int, SharedBlock>> ByList = new(1);
 
     private SharedBlock(ImmutableArray<SharedPost> posts) => Posts = posts;
 
@@ -21,7 +22,7 @@ public sealed class SharedBlock
     /// <summary>The block that begins after so many tens of posts.</summary>
     public static SharedBlock Of(ThreadView view, int index, DateOnly today)
     {
-        var blocks = ByList.Get(view.Posts, (view.Pins, today), static _ => new());
+        var blocks = ByList.Get(view.Posts, (view.Pins, today, view.Head?.Bill), static _ => new());
         return blocks.GetOrAdd(index, static (index, of) => Make(of.view, index, of.today), (view, today));
     }
 

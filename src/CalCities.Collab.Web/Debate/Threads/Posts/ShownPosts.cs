@@ -7,8 +7,8 @@ namespace CalCities.Collab.Threads;
 /// <param name="channel">Null where Blazor draws every row: in a first look.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
-    /// <summary>A new post or agreement is the same patch for most of a crowd.</summary>
-    private static readonly Memo<(string Id, string Html, string? Announcement), HtmlPatch> OneRowPatches = new(capacity: 16);
+    /// <summary>A new post or agreement is the same patch for most of a crowd. A reply changes two rows.</summary>
+    private static readonly Memo<(string First, string Last, string? Announcement), HtmlPatch> SmallPatches = new(capacity: 16);
 
     private PostList? before;
     private PostReader? readerBefore;
@@ -34,7 +34,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
 
     private static HtmlPatch PatchOf(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
     {
-        return rows is [var only] ? OneRowPatches.Get(posts, (only.Anchor, HtmlOf(only), announcement), _ => Create()) : Create();
+        return rows.Length is 1 or 2 ? SmallPatches.Get(posts, (HtmlOf(rows[0]), HtmlOf(rows[^1]), announcement), _ => Create()) : Create();
 
         string HtmlOf(SharedPost post) => post.Html(reader.LookOf(post)).Markup.Value;
 

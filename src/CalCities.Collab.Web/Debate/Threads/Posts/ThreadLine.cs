@@ -1,28 +1,44 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>Something that happened between two posts: a motion was proposed or changed, or a body voted.</summary>
+/// <summary>Something that happened between two posts: a motion or poll began, a repair was made, or a body voted.</summary>
 public sealed record ThreadLine(DateTimeOffset At, string Text, string Address)
 {
-    /// <summary>A line never repeats a proposed motion's words, which may be taken down later.</summary>
-    internal static IEnumerable<ThreadLine> OfMotions(ThreadView view) =>
+    /// <summary>Set where a <see cref="QuestionCard"/> stands in its place.</summary>
+    public GroupQuestion? Card { get; init; }
+
+    /// <summary>Each follows the last post before it. A line that is older than the first post is only in the overview.</summary>
+    internal static IEnumerable<(PostId After, ThreadLine Line)> In(ThreadView view, IEnumerable<ThreadLine> results)
+    {
+        var cards = from placed in view.Questions
+                    where placed.After is not null
+                    let card = new ThreadLine(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
+                    select (After: placed.After!.Value, Line: card);
+        var lines = from line in AcceptedChanges(view).Concat(view.Repairs.Select(Repair)).Concat(results)
+                    let post = view.Posts.FindLast(post => post.At <= line.At)
+                    where post is not null
+                    select (After: post.Id, Line: line);
+        return cards.Concat(lines).OrderBy(placed => placed.Line.At);
+    }
+
+    private static IEnumerable<ThreadLine> AcceptedChanges(ThreadView view) =>
         from proposal in view.Proposals
         where view.IsShown(proposal)
-        from wording in proposal.Wordings.Index()
-        where wording.Index == 0 || wording.Item.SuggestedBy is not null
-        let text = wording.Item.SuggestedBy is { } suggester
-            ? $"A change by {suggester.DisplayName} to motion {proposal.Number} was accepted"
-            : $"{proposal.By.DisplayName} proposed motion {proposal.Number}"
-        select new ThreadLine(wording.Item.At, text, $"/threads/{view.Id}#motion-{proposal.Number}");
+        from wording in proposal.Wordings
+        where wording.SuggestedBy is not null
+        let text = $"A change by {wording.SuggestedBy!.DisplayName} to motion {proposal.Number} was accepted"
+        select new ThreadLine(wording.At, text, $"/threads/{view.Id}#motion-{proposal.Number}");
 
-    /// <summary>Each line follows the last post before it. What is older than the first post is only in the overview.</summary>
-    internal static ILookup<PostId, ThreadLine> ByPost(ThreadView view, IEnumerable<ThreadLine> lines) =>
-        (from line in lines
-         let post = view.Posts.FindLast(post => post.At <= line.At)
-         where post is not null
-         orderby line.At
-         select (post.Id, line)).ToLookup(placed => placed.Id, placed => placed.line);
+    private static ThreadLine Repair(Recorded<ThreadEvent> recorded)
+    {
+        if (recorded.Event is ThreadEvent.Moved moved)
+            return new(recorded.Time, $"{moved.By.DisplayName} moved this discussion to {moved.GroupName}", $"/groups/{moved.Group}");
+        var set = (ThreadEvent.BillSet)recorded.Event;
+        var change = set.Before is { } was ? $"changed the bill from {was.Number}" : "set the bill";
+        return new(recorded.Time, $"{set.By.DisplayName} {change} to {set.BillNumber ?? "none"}", $"/bills/{set.Bill ?? set.Before}");
+    }
 }
 
 /// <summary>What meetings have made of a discussion: where it is now, if anywhere, and the results so far.</summary>

@@ -1,9 +1,10 @@
 // The browser's part of reading a thread: it keeps the place while posts come and go, and leads to a post or to the writing box.
+import { showPositions } from './bill-positions.js';
 import { call, pageIsShown } from './circuit.js';
 import { actionOf } from './patch.js';
-import { deliverTo } from './presses.js';
+import { deliverTo, notify } from './presses.js';
 import { markReading } from './reading.js';
-import { openTab } from './threads.js';
+import { openTab, upperEdge } from './threads.js';
 
 /** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
 export async function follow(room, owner) {
@@ -15,6 +16,7 @@ export async function follow(room, owner) {
     const listening = new AbortController();
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
     const delivery = deliverTo(section, owner);
+    const positions = new Map();
     let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
     // We keep the scroll position ourselves, because Safari has no scroll anchoring.
     document.documentElement.style.overflowAnchor = 'none';
@@ -30,11 +32,17 @@ export async function follow(room, owner) {
     /** What the reader is working in, else the end of the posts if they can see it, else the first post in sight. */
     function scrollAnchor() {
         const [last, active] = [card.querySelector(':scope > .writing'), document.activeElement];
-        const isOutside = section.contains(active) && !card.contains(active);
-        const used = isOutside ? active : active?.closest('li.post, .post-filters');
+        if (active?.closest('.post-filters')) return card;
+        const used = scrollsOutsidePosts(active) ? active : active?.closest('.question-card, li.post');
         if (used && inSight(used)) return used;
         if (top(last) > 0 && top(last) < lowerEdge()) return last;
         return [...posts.children].find(inSight) ?? last;
+    }
+
+    /** The title bar stays in place, and so does the overview while it is beside the posts. */
+    function scrollsOutsidePosts(element) {
+        return section.contains(element) && !card.contains(element) && !element.closest('.thread-bar')
+            && !(element.closest('.about') && card.offsetParent);
     }
 
     /** A docked writing box covers what is behind it. */
@@ -43,11 +51,9 @@ export async function follow(room, owner) {
         return box && top(box) > 0 ? Math.min(innerHeight, top(box)) : innerHeight;
     }
 
-    const idOf = row => row.id.slice('post-'.length);
-
     const inSight = element => {
         const { top, bottom } = element.getBoundingClientRect();
-        return bottom > 8 && top < innerHeight;
+        return bottom > upperEdge(section) + 8 && top < innerHeight;
     };
 
     const marks = markReading(room, posts, owner, lowerEdge);
@@ -69,7 +75,7 @@ export async function follow(room, owner) {
     on(window, 'resize', () => { saveAnchor(); marks.look(); });
     for (const name of ['focusin', 'input']) on(section, name, saveAnchor);
     // A press above the posts may unfold something and push them down. Not every browser gives the pressed button the focus.
-    const keepPressed = ({ target }) => keep(card.contains(target) ? scrollAnchor() : target);
+    const keepPressed = ({ target }) => keep(scrollsOutsidePosts(target) ? target : scrollAnchor());
     for (const name of ['click', 'pressed']) on(section, name, keepPressed, { capture: true });
     on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
 
@@ -83,48 +89,84 @@ export async function follow(room, owner) {
             if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: 'instant' });
         }
         refocus();
-        if (sought) show(sought);
+        showPositions(posts, positions);
+        if (sought) show(...sought);
         saveAnchor();
         reportAtEnd();
         marks.look();
     });
     watching.observe(section, { childList: true, subtree: true, characterData: true });
 
-    function show(id) {
-        const post = document.getElementById(`post-${id}`);
-        if (!post) {
-            sought = id;
-            return;
-        }
-        sought = null;
+    function find(anchor) {
+        if (anchor === 'latest') return posts.lastElementChild;
+        return anchor.startsWith('number-') ? posts.querySelector(`[data-row="${anchor.slice(7)}"]`) : document.getElementById(anchor);
+    }
+
+    /** Leads to a post or card. With `at`, it is put back where it was on the screen. */
+    function show(anchor, at) {
+        const target = find(anchor);
+        sought = target ? null : [anchor, at];
+        if (!target) return;
         openTab(section, 'posts');
-        post.scrollIntoView({ block: 'center', behavior: 'instant' });
-        post.focus({ preventScroll: true });
-        post.classList.remove('found');
-        void post.offsetWidth;   // begins the highlight anew
-        post.classList.add('found');
+        if (at === undefined) {
+            target.scrollIntoView({ block: target.offsetHeight > innerHeight / 2 ? 'start' : 'center', behavior: 'instant' });
+            target.classList.remove('found');
+            void target.offsetWidth;   // begins the highlight anew
+            target.classList.add('found');
+        } else {
+            scrollBy({ top: top(target) - at, behavior: 'instant' });
+        }
+        target.focus({ preventScroll: true });
         saveAnchor();
     }
 
-    async function seek(id) {
-        if (document.getElementById(`post-${id}`)) return show(id);
-        await call(owner, 'Seek', id).catch(() => { });
+    async function seek(anchor, at) {
+        const isThere = anchor !== 'latest' && find(anchor);
+        if (isThere || await call(owner, 'Seek', anchor).catch(() => false)) show(anchor, at);
+    }
+
+    const anchorOf = ({ hash }) => /^#((post|number|card)-[A-Za-z0-9-]{1,40}|latest)$/.exec(hash)?.[1];
+    const path = location.pathname;
+
+    /** The reading place goes into this entry of the history, for Back. */
+    function savePlace() {
+        const row = [...posts.children].find(one => one.getBoundingClientRect().bottom > upperEdge(section) + 40);
+        if (!row || location.pathname !== path || !section.matches('.debate')) return;
+        history.replaceState({ ...history.state, reading: [row.id, top(row)] }, '', path + location.search);
+    }
+    on(document, 'click', ({ target }) => { if (target.closest?.('a[href]')) savePlace(); }, { capture: true });
+    on(document, 'submit', ({ target }) => { if (!section.contains(target)) savePlace(); }, { capture: true });
+
+    /** Goes to the saved place, or to the address's anchor. False if there is neither. */
+    function arrive() {
+        const { reading, ...state } = history.state ?? {}, place = reading ?? [anchorOf(location)];
+        if (location.pathname !== path || !place[0]) return false;
+        if (reading) history.replaceState(state, '');
+        seek(...place);
+        return true;
     }
 
     // Links to posts of this thread lead there without a page being loaded, wherever the post stands.
     on(section, 'click', event => {
-        const link = event.target.closest?.('a[data-post]');
-        if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
+        const link = event.target.closest?.('a[href^="/threads/"]');
+        if (!link || !anchorOf(link) || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
         event.preventDefault();
         event.stopPropagation();
-        if (new URL(link.href).pathname === location.pathname) history.replaceState(history.state, '', link.href);
-        seek(link.dataset.post);
+        if (link.pathname === path) history.pushState({ ...history.state, reading: undefined }, '', link.href);
+        seek(anchorOf(link));
     }, { capture: true });
 
-    // The docked box can be far from the end, where the writer's post appears.
-    on(card, 'posted', () => {
+    for (const name of ['click', 'input']) {
+        on(section, name, ({ target }) => { if (target.closest('.post-filters')) scrollTo({ top: 0, behavior: 'instant' }); });
+    }
+
+    // The docked box can be far from the end, where the writer's post appears. Someone who replied goes on reading.
+    on(card, 'posted', ({ detail: { post, isReply } }) => {
         const last = card.querySelector(':scope > .writing');
-        if (top(last) > lowerEdge()) last.scrollIntoView({ block: 'end', behavior: 'instant' });
+        if (top(last) <= lowerEdge() && find(`post-${post}`)) return;
+        if (!isReply) return last.scrollIntoView({ block: 'end', behavior: 'instant' });
+        const note = notify('Your reply is posted at the end.', 'Go to it', () => seek(`post-${post}`));
+        setTimeout(() => note.remove(), 6000);
     });
 
     function write() {
@@ -156,17 +198,12 @@ export async function follow(room, owner) {
         const more = row?.querySelector('[data-local="toggle"]');
         (button(actionOf(focused.element)) ?? button(pressed) ?? more ?? row)?.focus({ preventScroll: true });
     }
-    on(window, 'hashchange', hash);
+    on(window, 'popstate', arrive);
 
-    function hash() {
-        const id = /^#post-([A-Za-z0-9-]{1,40})$/.exec(location.hash)?.[1];
-        if (id) seek(id);
-    }
-
-    const unread = section.matches('.debate') && !location.hash && scrollY === 0 && posts.querySelector('.unread-mark');
+    const unread = !arrive() && section.matches('.debate') && !location.hash && scrollY === 0 && posts.querySelector('.unread-mark');
     if (unread && top(unread) > lowerEdge() - 120) unread.scrollIntoView({ behavior: 'instant' });
     saveAnchor();
-    hash();
+    showPositions(posts, positions);
     marks.look();
     room.leave = () => {
         watching.disconnect();

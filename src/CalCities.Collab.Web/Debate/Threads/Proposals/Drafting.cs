@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
@@ -8,6 +10,12 @@ namespace CalCities.Collab.Threads;
 /// <param name="TakesPositions">The thread is on a bill, and its group recommends or decides.</param>
 public sealed record Drafting(Debater Debater, ThreadId Thread, ThreadHead Head, bool IsOpen, bool TakesPositions, bool SoundingsAreOff)
 {
+    public required IReadOnlyDictionary<string, Held> Seats { get; init; }
+
+    public required bool KeepsTextOutOfEmail { get; init; }
+
+    public required ImmutableArray<AnswerRequest> Requests { get; init; }
+
     public MemberId Me => Debater.Viewer.Member;
 
     public bool MayPropose => IsOpen && May(ThreadRights.Propose);

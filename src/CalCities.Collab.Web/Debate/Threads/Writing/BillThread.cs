@@ -41,7 +41,7 @@ public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, st
     public async Task<(ThreadId Thread, Outcome? Failure)> FindOrOpen(
         IGrainFactory grains, ThreadQueries queries, Func<ThreadId, CommandId, ThreadCommand, Task<Outcome>> execute)
     {
-        if (Thread is { } known)
+        if (Thread is { } known && await grains.FactOf(known) is { } now && (now.Group, now.Bill) == (Group, Bill))
             return (known, null);
         var listed = (await queries.On(Bill)).Rows;
         if (listed.FirstOrDefault(row => row.Group == Group && row.Readers == Readers && !row.IsClosed) is { } opened)
@@ -60,7 +60,7 @@ public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, st
             // Programs choose their own ids, so a thread under this one may be anyone's.
             if (await grains.SettledFactOf(thread) is not { } there)
                 return (thread, outcome);
-            if (there.Group == Group && there.Bill == Bill && there.Readers == Readers)
+            if (there.Group == Group && there.Bill == Bill && there.Readers == Readers && !there.IsRemoved)
                 return (thread, null);
         }
     }

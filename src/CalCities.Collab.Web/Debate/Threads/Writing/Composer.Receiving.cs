@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using System.Text.RegularExpressions;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using Microsoft.JSInterop;
@@ -20,11 +21,15 @@ public sealed partial class Composer
     private (string Key, string Text) sent = ("", "");
     private long receiving = -1;
     private int received;
+    private string? askedAbout;
     private bool isSending;
     private long lastSaved = long.MinValue;
 
     /// <summary>The text as it would be posted; null unless the writer asked to see that.</summary>
     private Revision? preview;
+
+    [GeneratedRegex(@"(?<=^|[\s(])@\p{Lu}[\p{L}-]{1,30}(,? \p{Lu}[\p{L}-]{1,30}){0,6}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex TypedMention { get; }
 
     /// <summary>One part of a text, from the first on; anything else starts anew.</summary>
     [JSInvokable]
@@ -98,6 +103,10 @@ public sealed partial class Composer
             await IgnoreFailure(Drafts.Keep(draft));
             if (await AttachmentRefusal(draft) is { } against)
                 return new(against, key);
+            if (await DoubtAbout(draft) is { } doubt && doubt != askedAbout)
+                return new(askedAbout = doubt, key);
+            if (IsUnchanged(draft))
+                return new("Nothing has changed. Change the text, or press Cancel.", key);
             var outcome = await Send(draft, Editing?.Id);
             switch (outcome)
             {
@@ -116,6 +125,23 @@ public sealed partial class Composer
         {
             isSending = false;
         }
+    }
+
+    /// <summary>An edit sets its post's agreements aside, so one that changes nothing is not sent.</summary>
+    private bool IsUnchanged(Draft draft) => Editing is { IsStanceOfEarlierText: false, Text: { } text }
+        && text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length
+        && (!TakesStance || draft.Stance == Editing.Stance);
+
+    /// <summary>What the writer is asked once, before a second press sends the draft as it is.</summary>
+    private async Task<string?> DoubtAbout(Draft draft)
+    {
+        List<string> doubts = [];
+        var rest = (await Mentioned(draft)).Aggregate(draft.Text, (text, one) => text.Replace($"@{one[0]}", "", StringComparison.Ordinal));
+        if (TypedMention.Match(rest) is { Success: true } typed)
+            doubts.Add($"“{typed.Value}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @.");
+        if (Editing is { Stance: not Stance.None } && draft.Stance == Editing.Stance && !IsUnchanged(draft))
+            doubts.Add($"This post is marked {StanceWords.Name(draft.Stance)}. If the new text says otherwise, change its stance.");
+        return doubts.Count == 0 ? null : $"{string.Join(' ', doubts)} To send it as it is, press {Labels.Button} again.";
     }
 
     private Revision PreviewOf(Draft draft) =>
@@ -150,7 +176,7 @@ public sealed partial class Composer
     {
         sent = (key, text);
         await IgnoreFailure(Drafts.PutAway(Place, Command));
-        (key, preview) = (NewKey(), null);
+        (key, preview, askedAbout) = (NewKey(), null, null);
         await ForgetAttachments(files);
         StateHasChanged();
     }

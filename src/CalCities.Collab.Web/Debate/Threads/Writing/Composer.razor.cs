@@ -46,6 +46,15 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>False for those who serve the group without a vote.</summary>
     [Parameter] public bool TakesStance { get; set; } = true;
 
+    /// <summary>The box then shows only while it holds a text.</summary>
+    [Parameter] public bool IsClosed { get; set; }
+
+    /// <summary>True in the form that starts a discussion.</summary>
+    [Parameter] public bool IsFirst { get; set; }
+
+    /// <summary>Whom a new draft begins by mentioning.</summary>
+    [Parameter] public Mention? Addressee { get; set; }
+
     /// <summary>Told when editing is given up.</summary>
     [Parameter] public Action? Close { get; set; }
 
@@ -59,7 +68,13 @@ public sealed partial class Composer : ScriptComponent
 
     private IDraftsAndMarksGrain Drafts => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
     private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
-    private string Label => Editing is null ? "Write to the committee" : "New text of your post";
+
+    private (string Box, string Button) Labels => (Editing, IsFirst) switch
+    {
+        (not null, _) => ("New text of your post", "Save"),
+        (_, true) => ("First post", "Start the discussion"),
+        _ => ("Write to the committee", "Post"),
+    };
 
     /// <summary>Where the post would go. A press carries what this was when it was made.</summary>
     private string Audience => $"{Group} {Readers}";
@@ -80,14 +95,16 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>It shows nothing of the thread, so others' posts don't render it.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
-        var before = (TakesStance, Editing, Group, Readers);
+        var before = (TakesStance, Editing, Group, Readers, IsClosed);
         parameters.SetParameterProperties(this);
-        return before == (TakesStance, Editing, Group, Readers) ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
+        return before == (TakesStance, Editing, Group, Readers, IsClosed)
+            ? Task.CompletedTask
+            : base.SetParametersAsync(ParameterView.Empty);
     }
 
     protected override async Task OnInitializedAsync()
     {
-        var saved = await Drafts.Draft(Place);
+        var saved = await Drafts.Draft(Place) ?? Addressed();
         if (saved is not null && LatestView?.Invoke().Find(saved.Post) is not null)
         {
             // It was posted just before the page or the host went.
@@ -97,7 +114,7 @@ public sealed partial class Composer : ScriptComponent
         }
 
         (key, attachments) = (saved?.Command.Value.Split('-')[^1] ?? key, saved?.Attachments ?? []);
-        var (stance, known) = ($"{saved?.Stance ?? Stance.None}", await Mentioned(saved));
+        var (stance, known) = ($"{saved?.Stance ?? Editing?.Stance ?? Stance.None}", await Mentioned(saved));
         var settings = new
         {
             place = $"{Me}:{Place}",
@@ -129,24 +146,25 @@ public sealed partial class Composer : ScriptComponent
         .. (await Queries.Names(saved?.Mentions ?? [])).Select(person => new[] { person.Value, person.Key.Value }),
     ];
 
-    /// <summary>People whose name holds this and who may read the thread.</summary>
+    /// <summary>People whose name holds this: first those who may read the thread, then others if there is room.</summary>
     [JSInvokable]
-    public async Task<NameToMention[]> Suggest(string? text) =>
-        text is { Length: <= 60 }
-            ? [.. (await Queries.Mentionable(Group, Readers, text)).Select(person => new NameToMention(person.Member.Value, person.Name))]
-            : [];
+    public async Task<NameToMention[]> Suggest(string? text)
+    {
+        if (text is not { Length: <= 60 })
+            return [];
+        var readers = await Queries.Mentionable(Group, Readers, text);
+        var others = text.Length < 3 ? [] : await Queries.Mentionable(Group, Readers.AllMembers, text);
+        return [.. readers.Union(others).Take(ThreadQueries.MaxMentionable)
+            .Select(person => new NameToMention(person.Member.Value, person.Name) { CannotRead = !readers.Contains(person) })];
+    }
 
     [JSInvokable]
     public void OnTyping() => Writing();
 
     private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
 
-    /// <summary>A draft that begins with a mention, for the writing box to find.</summary>
-    internal static Draft Addressed(ThreadId thread, MemberId person, string name)
-    {
-        var key = NewKey();
-        return new($"{thread}", 1, new($"post-{key}"), new(key), $"@{name} ", Stance.None, null, null, [person]);
-    }
+    private Draft? Addressed() =>
+        Addressee is var (member, name) ? new(Place, 0, Command, Post, $"@{name} ", Stance.None, null, null, [member]) : null;
 }
 
 /// <summary>Whether it is recorded (no refusal: the box may be emptied) or why not, and the key of what is written next.</summary>
@@ -157,4 +175,7 @@ public sealed record PostAnswer(string? Refusal, string Key)
 }
 
 /// <summary>A person in the list under the writing box.</summary>
-public sealed record NameToMention(string Id, string Name);
+public sealed record NameToMention(string Id, string Name)
+{
+    public bool CannotRead { get; init; }
+}

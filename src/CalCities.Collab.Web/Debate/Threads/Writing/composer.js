@@ -52,7 +52,7 @@ class Composer {
         this.choice = root.querySelector('select');
         this.stored = storedDraft(`draft ${settings.place}`);
         this.queue = queueAt(settings.place);
-        this.verb = settings.isEdit ? 'Save' : 'Post';
+        this.verb = this.find('[data-part="post"]').textContent;
         this.done = settings.isEdit ? 'saved' : 'posted';
 
         // The newer of the hub's draft and this browser's, and after it what was typed before this script was there.
@@ -67,7 +67,7 @@ class Composer {
         if (this.choice && chosen === 'None') this.choice.value = this.draft.stance;
         this.names = suggestNames({
             box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.mentions,
-            owner: () => this.owner, taken: () => this.readFields(),
+            owner: () => this.owner, taken: () => this.readFields(), warn: (/** @type {string} */ sentence) => this.say(sentence),
         });
         this.readFields();
         this.draw();
@@ -104,6 +104,10 @@ class Composer {
             event.preventDefault();
             this.say(`That would be more than ${count(maxSaved)} characters. A post holds ${count(maxPosted)}: paste less, or link to it.`);
         });
+        // Word and Excel put a picture of the text on the clipboard too.
+        on(box, 'paste', event => { if (!event.clipboardData?.getData('text/plain')) this.attach(event, event.clipboardData?.files); });
+        on(root, 'dragover', event => { if (event.dataTransfer.types.includes('Files')) event.preventDefault(); });
+        on(root, 'drop', event => this.attach(event, event.dataTransfer.files));
         on(box, 'keydown', event => {
             if (names.isOpen()) return names.press(event);
             if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -113,6 +117,20 @@ class Composer {
         // On a phone the box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.
         on(root, 'focusin input', () => root.toggleAttribute('data-open', true));
         on(window, 'click', event => root.toggleAttribute('data-open', event.composedPath().includes(root)), true);
+    }
+
+    /** Hands pasted or dropped files to the Attach field. @param {Event} event @param {FileList} [files] */
+    attach(event, files) {
+        if (!files?.length) return;
+        event.preventDefault();
+        const chooser = /** @type {HTMLInputElement | null} */ (this.root.querySelector('[type="file"]'));
+        if (!chooser) return this.say('A file can’t be added to an earlier post. Attach it to a reply.');
+        if (!this.owner || line.isDown) return this.say('Nothing was attached, because this page is not connected yet. Try again.');
+        const copy = new DataTransfer();   // the event's own list is emptied when it ends
+        for (const file of files) copy.items.add(file);
+        chooser.files = copy.files;
+        chooser.dispatchEvent(new Event('change', { bubbles: true }));
+        this.root.toggleAttribute('data-open', true);
     }
 
     readFields() {
@@ -154,7 +172,8 @@ class Composer {
 
         this.find('.cited').hidden = !citation;
         const isRemoved = document.getElementById(`post-${citation?.post}`)?.querySelector('.removed');
-        setText(this.find('[data-part="verb"]'), citation?.replyTo ? 'Replying to' : 'Quoting');
+        const replying = citation?.replyTo === citation?.post ? 'Replying to' : 'Your reply quotes';
+        setText(this.find('[data-part="verb"]'), citation?.replyTo ? replying : 'Quoting');
         setText(this.find('.cited b'), citation?.by ?? '');
         setText(this.find('.cited p'), isRemoved ? '(no longer shown)' : citation?.words ?? '');
         this.find('.cited button').setAttribute('aria-label', citation?.replyTo ? 'Cancel the reply' : "Don't quote");
@@ -165,13 +184,17 @@ class Composer {
         if (sentence && !this.root.isConnected) notify(sentence);
         setText(this.find('[data-part="say"]'), sentence);
         this.find('[data-part="say"]').hidden = !sentence;
+        // The form above this box may have grown with its question.
+        if (sentence && this.root.closest('.new-thread')) this.find('[data-part="say"]').scrollIntoView({ block: 'nearest' });
     }
 
     /** WebKit would show the box alone, and leave its button below the screen. */
     focus() {
         this.box.focus({ preventScroll: true });
         this.root.toggleAttribute('data-open', true);
-        this.root.scrollIntoView({ block: 'nearest' });
+        const { top, bottom } = this.root.getBoundingClientRect();
+        const isDocked = getComputedStyle(this.root).position === 'sticky' && top >= 0 && bottom <= innerHeight;
+        if (!isDocked) this.root.scrollIntoView({ block: 'nearest' });
     }
 
     /** Quoting keeps the reply target. @param {Citation | null} citation */
@@ -215,8 +238,14 @@ class Composer {
         if (text.length > maxPosted) return this.say(`A post holds ${count(maxPosted)} characters. Shorten it, or send it as two.`);
         this.say('');
         this.stored.write(this.draft);
-        const press = { key, revision, text, audience: this.root.dataset.audience };
+        const press = { key, revision, text, audience: this.audience() };
         this.queue.add(press, isEdit ? 'Your edit' : 'Your post', { lastOnly: true, ...isEdit && { page: '' } });
+    }
+
+    /** Where the writer sees the post going. A form's fields say that a round trip before the box does. */
+    audience() {
+        const fields = [...this.root.parentElement?.querySelectorAll('[data-audience-part]:is(select, :checked)') ?? []];
+        return fields.length ? fields.map(field => /** @type {HTMLInputElement} */ (field).value).join(' ') : this.root.dataset.audience;
     }
 
     /** Sends a press of Post, unless the draft has changed since. @type {import('./press-queue.js').Send} */
@@ -247,6 +276,7 @@ class Composer {
 
     /** @param {string} key */
     clear(key) {
+        const detail = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
         this.forget();
         this.draft = { ...this.draft, key, text: '', stance: 'None', known: [], citation: null };
         this.mentions.clear();
@@ -254,7 +284,7 @@ class Composer {
         if (this.choice) this.choice.value = 'None';
         this.say('');
         this.root.toggleAttribute('data-open', false);
-        if (!this.settings.isEdit) this.root.dispatchEvent(new Event('posted', { bubbles: true }));
+        if (!this.settings.isEdit) this.root.dispatchEvent(new CustomEvent('posted', { bubbles: true, detail }));
         setText(this.find('[data-part="heard"]'), this.settings.isEdit ? 'Saved' : 'Posted');
         setTimeout(setText, 3000, this.find('[data-part="heard"]'), '');
     }

@@ -2,7 +2,7 @@
 import { after, call } from './circuit.js';
 
 /** A name that is taken goes into `box`, and with its member's id into `known`. */
-export function suggestNames({ box, list, heard, owner, known, taken }) {
+export function suggestNames({ box, list, heard, owner, known, taken, warn }) {
     let people = [], at = -1, asked = 0;
     const askLater = after(120, ask);
 
@@ -13,7 +13,7 @@ export function suggestNames({ box, list, heard, owner, known, taken }) {
 
     async function ask() {
         const typed = beginning();
-        if (typed === null) return close();
+        if (typed === null || document.activeElement !== box) return close();
         const mine = ++asked;
         try {
             const found = await call(owner(), 'Suggest', typed);
@@ -30,7 +30,7 @@ export function suggestNames({ box, list, heard, owner, known, taken }) {
             const option = document.createElement('li');
             option.id = `${list.id}-${index}`;
             option.setAttribute('role', 'option');
-            option.textContent = person.name;
+            option.textContent = person.cannotRead ? `${person.name} (can’t read this discussion)` : person.name;
             option.addEventListener('pointerdown', event => { event.preventDefault(); take(index); });
             return option;
         }));
@@ -60,10 +60,11 @@ export function suggestNames({ box, list, heard, owner, known, taken }) {
         const person = people[index];
         const end = box.selectionStart;
         const start = end - beginning().length;
-        known.set(person.name, person.id);
+        if (!person.cannotRead) known.set(person.name, person.id);
         box.setRangeText(`${person.name} `, start, end, 'end');
         close();
         taken();
+        if (person.cannotRead) warn(`${person.name} can’t read this discussion, and won’t be told.`);
     }
 
     function press(event) {

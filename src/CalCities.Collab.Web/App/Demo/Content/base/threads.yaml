@@ -9,18 +9,8 @@ threads:
   - at: -9 09:05
     by: eq-chair
     text: >-
-      Welcome, everyone. Under SB 594, a new landfill couldn't get its permit until the local enforcement agency holds a public hearing
-      and finds that the site won't put an unfair burden on a community that's already overburdened.
-
-
-      Before we meet, please weigh in:
-
-
-      1. Should cities support the hearing requirement?
-
-      2. Who's in a position to make that finding?
-
-      3. Where do you stand on the bill?
+      Under SB 594, a new landfill couldn't get its permit until the local enforcement agency holds a public hearing and finds that the
+      site won't put an unfair burden on a community that's already overburdened. Where do you stand?
   - by: eq-vice-chair
     stance: For
     text: >-
@@ -194,6 +184,7 @@ threads:
     by: eq-member-17
     do: threads.post
     with: { id: p22, body: The proposed motion covers what we've been saying. I can support it with either deadline. }
+  - { at: -1 16:10, by: eq-chair, do: threads.ask-group, with: { question: { kind: Motion, number: 1 }, due: +4 } }
   later:
   - by: eq-member-27
     stance: IfAmended

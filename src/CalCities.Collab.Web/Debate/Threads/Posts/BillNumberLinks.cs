@@ -1,0 +1,33 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Positions;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Where a bill's number in a post leads. A row is shared HTML, so the browser asks here for the league's position.</summary>
+internal static class BillNumberLinks
+{
+    public static string AddressOf(SpelledBill bill, string year) => $"/bill-number/{bill.ToString().Replace(' ', '-')}?{year}";
+
+    public static void MapBillNumbers(this WebApplication app) => app.MapGet("/bill-number/{number}", Find).ExcludeFromDescription();
+
+    /// <param name="by">The latest session that had begun by this year.</param>
+    /// <param name="of">Only this year's session.</param>
+    private static async Task<IResult> Find(HttpContext http, string number, int? by, int? of, BillQueries bills, LiveTopics topics)
+    {
+        var bill = (await bills.Numbered(number, http.RequestAborted))
+            .FirstOrDefault(row => row.Id.Number!.FirstYear() is var first && (first <= by || of - first is 0 or 1));
+        if (!http.Request.Query.ContainsKey("position"))
+            return Results.Redirect(bill is null ? $"/bills?q={Uri.EscapeDataString(number.Replace('-', ' '))}" : $"/bills/{bill.Id}");
+        if (bill is null)
+            return Results.Json(new { title = "", position = "" });
+        var view = (await topics.Read(PositionId.Of(bill.Id), await http.Viewer(), http.RequestAborted)).View;
+        return Results.Json(new
+        {
+            title = BillChoice.Of(bill),
+            position = view is { IsDeclined: false, InForce.Words.Position: { } held } ? $"League: {MotionText.Of(held)}" : "",
+        });
+    }
+}
