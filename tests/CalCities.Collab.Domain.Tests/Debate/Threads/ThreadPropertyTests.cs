@@ -140,11 +140,14 @@ public sealed class ThreadPropertyTests
     private static string Words(PostId id, ImmutableArray<MemberId> mentions) =>
         $"words-{id} {string.Join(' ', mentions.Select(m => "@" + Everyone.Single(p => p.Member == m).Standing.DisplayName))}";
 
+    /// <summary>An id can't be a key in JSON.</summary>
+    private static object? AsPairs(object? value) => value is System.Collections.IDictionary pairs ? pairs.Cast<object>().ToArray() : value;
+
     /// <summary>All that the view holds, let out or not, as text; and every excerpt.</summary>
     private static string Everything(ThreadView? view) => view is null ? "" :
         string.Join('\n', typeof(ThreadView).GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(property => property.GetIndexParameters().Length == 0 && property.Name is not ("EqualityContract" or "Removed" or "Places"))   // sets of ids, in no order
-            .Select(property => $"{property.Name} {JsonSerializer.Serialize(property.GetValue(view), Kinds.Json)}"))
+            .Select(property => $"{property.Name} {JsonSerializer.Serialize(AsPairs(property.GetValue(view)), Kinds.Json)}"))
         + string.Join('|', view.Posts.Select(p => p.Quote is { } quote ? view.Excerpt(quote) : ""));
 }
 

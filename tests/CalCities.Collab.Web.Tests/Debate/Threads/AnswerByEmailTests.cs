@@ -117,6 +117,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         var colleague = await hub.Host.Join($"{group.Id}-colleague", "Commissioner", "Arcata", Duty.None, (group.Id, Role.Member));
         foreach (var member in new[] { group.Ana, colleague })
             await hub.Host.Do(member, new MemberCommand.Sit(new(arcata, "water")));
+        await hub.CaughtUp();
         await hub.Do(colleague, group.Thread, new ThreadCommand.SetStance(Stance.For));
 
         var page = await anyone.Press(await anyone.Read(link), "I can’t");

@@ -79,6 +79,7 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         using var current = await league.Host.Browser(await league.Host.Join("current", "Mayor", "Ojai", Duty.None, (parks, Role.Member)));
         using HttpClient own = await league.Host.Browser(author), old = await league.Host.Browser(former);
         var edit = $"/threads/{thread}/edit";
+        await league.CaughtUp();
 
         await own.Press(await own.Read(edit), "Move the discussion", ("group", "cs"));
         await own.Press(await own.Read(edit), "Save the title", ("title", "Burrows"));
