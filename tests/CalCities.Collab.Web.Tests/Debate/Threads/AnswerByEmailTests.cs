@@ -92,6 +92,34 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Null(await Answer());
     }
 
+    [Theory]
+    [InlineData("hidden"), InlineData("closed")]
+    public async Task The_inbox_asks_for_an_answer_only_while_one_can_be_given(string how)
+    {
+        using var own = await hub.Host.Browser(group.Ana);
+        await Chair(new ThreadCommand.RemindGroup(Motion));
+
+        var ended = await InboxAfter(how == "hidden" ? new ThreadCommand.Hide(new("p1"), "Privileged") : new ThreadCommand.Close());
+
+        Assert.DoesNotContain("Reminder:", ended, StringComparison.Ordinal);
+        if (how == "hidden")
+            await hub.Next(group.Ana, "taken back");
+        else
+            Assert.DoesNotMatch("asks you to answer|taken back", ended);
+
+        var restored = await InboxAfter(how == "hidden" ? new ThreadCommand.Unhide(new("p1")) : new ThreadCommand.Reopen());
+
+        Assert.Contains("asks you to answer", restored, StringComparison.Ordinal);
+        Assert.DoesNotContain("taken back", restored, StringComparison.Ordinal);
+
+        async Task<string> InboxAfter(ThreadCommand command)
+        {
+            await Chair(command);
+            await hub.CaughtUp();
+            return (await own.Read("/inbox")).Says("main")[0];
+        }
+    }
+
     [Fact]
     public async Task An_answer_to_wording_that_has_changed_is_refused_and_those_who_had_answered_get_a_link()
     {

@@ -20,11 +20,31 @@ public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
         _ => null,
     };
 
-    public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view)
+    public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
     {
-        if (recorded.Event is not IAboutRequest { Question: var question })
-            yield break;
-        var (subject, key, reminderKey) = (ThreadNotices.SubjectOf(view), $"asked/{question}", $"reminded/{question}");
+        IAboutRequest { Question: var question } => Announce(recorded, view, question),
+        ThreadEvent.ProposalWithdrawn or ThreadEvent.ProposalRestored or ThreadEvent.PollSet or ThreadEvent.PollRemoved
+            or ThreadEvent.Hidden or ThreadEvent.Unhidden or IAboutWithholding or ThreadEvent.Closed or ThreadEvent.Reopened =>
+            view.Requests.Where(one => one.IsOpenAt(recorded.Time)).SelectMany(one => ShowOrTakeBack(view, one.Question, recorded.Time)),
+        _ => [],
+    };
+
+    /// <summary>Those who were asked are told if the question is taken down. If it only closes early, it leaves their inbox.</summary>
+    private static NoticeAction[] ShowOrTakeBack(ThreadView view, GroupQuestion question, DateTimeOffset now)
+    {
+        var (subject, key) = (ThreadNotices.SubjectOf(view), RequestKey(question));
+        if (OpenRequest.Find(view, question, now) is not null)
+            return [new Restore(subject, key)];
+        var isTakenDown = question.Kind == GroupQuestionKind.Motion
+            ? !view.IsShown(view.Proposals[question.Number - 1])
+            : view.Polls[question.Number - 1].IsRemoved;
+        NoticeAction takeBack = isTakenDown ? new Withdraw(subject, key) { IncludesEarlier = true } : new Retract(subject, key);
+        return [new Retract(subject, ReminderKey(question)), takeBack];
+    }
+
+    private static IEnumerable<NoticeAction> Announce(Recorded<ThreadEvent> recorded, ThreadView view, GroupQuestion question)
+    {
+        var (subject, key, reminderKey) = (ThreadNotices.SubjectOf(view), RequestKey(question), ReminderKey(question));
         yield return new Retract(subject, reminderKey);
         if (view.Requests.FirstOrDefault(one => one.Question == question) is not { } request)
         {
@@ -45,4 +65,8 @@ public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
         else if (recorded.Event is ThreadEvent.GroupReminded reminded)
             yield return new Tell(Audience.Of(reminded.Members), notice with { Key = reminderKey, Sentence = $"Reminder: {sentence}" });
     }
+
+    private static string RequestKey(GroupQuestion question) => $"asked/{question}";
+
+    private static string ReminderKey(GroupQuestion question) => $"reminded/{question}";
 }
