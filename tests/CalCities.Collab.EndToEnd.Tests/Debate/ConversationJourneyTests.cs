@@ -26,6 +26,7 @@ public sealed class ConversationJourneyTests(DemonstrationHub hub, Chromium chro
                 const picture = await new Promise(done => document.createElement('canvas').toBlob(done));
                 const clipboardData = new DataTransfer();
                 clipboardData.items.add(new File([picture], 'site.png'));
+                clipboardData.setData('text/plain', 'site.png');
                 box.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
             }
             """);

@@ -41,6 +41,8 @@ class Composer {
     savedAt = 0;
     signaledAt = -Infinity;
     frame = 0;
+    /** The last Ctrl+Enter. */
+    shortcut = { text: '', at: -Infinity };
 
     /** @param {HTMLElement} root @param {Draft} [carried] From the same box in the first look. */
     constructor(root, carried) {
@@ -104,14 +106,20 @@ class Composer {
             event.preventDefault();
             this.say(`That would be more than ${count(maxSaved)} characters. A post holds ${count(maxPosted)}: paste less, or link to it.`);
         });
-        // Word and Excel put a picture of the text on the clipboard too.
-        on(box, 'paste', event => { if (!event.clipboardData?.getData('text/plain')) this.attach(event, event.clipboardData?.files); });
+        // Word and Excel put a picture of the text on the clipboard too. A copied file may come with its name as text.
+        on(box, 'paste', event => {
+            const text = event.clipboardData?.getData('text/plain'), files = event.clipboardData?.files;
+            if (!text || (files.length && text.includes(files[0].name))) this.attach(event, files);
+        });
         on(root, 'dragover', event => { if (event.dataTransfer.types.includes('Files')) event.preventDefault(); });
         on(root, 'drop', event => this.attach(event, event.dataTransfer.files));
         on(box, 'keydown', event => {
             if (names.isOpen()) return names.press(event);
             if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
             event.preventDefault();
+            // A held or repeated key must not answer a question that the first press brings up.
+            if (event.repeat || (box.value === this.shortcut.text && event.timeStamp - this.shortcut.at < 700)) return;
+            this.shortcut = { text: box.value, at: event.timeStamp };
             this.post();
         });
         // On a phone the box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.

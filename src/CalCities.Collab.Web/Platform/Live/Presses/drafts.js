@@ -186,8 +186,8 @@ function resendChanges(panel) {
 
 /**
  * Text in a live page's forms is stored when the page goes, and put back as soon as its field is there again. On a desk, a form asks
- * for that with data-live. A form with data-restores also outlasts Back, with its lists; a button whose data-reopens begins its
- * fields' ids is pressed to bring it back.
+ * for that with data-live. A form with data-restores is also restored after Back, drop-down lists included. If a button opens
+ * that form, give the button data-reopens with the prefix of the fields' ids, and it is clicked to reopen the form.
  */
 function saveAndRestoreFields() {
     /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
