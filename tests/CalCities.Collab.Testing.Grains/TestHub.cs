@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -92,12 +93,14 @@ public sealed class TestHub : IAsyncDisposable
         for (var head = await store.Head(); ; head = await store.Head())
         {
             var reached = await runner.WaitFor(head);
-            for (var again = 0; again < 5 && Math.Min(reached.Indexes, reached.Policies) < head; again++)
+            var stalled = Stopwatch.StartNew();
+            while (Math.Min(reached.Indexes, reached.Policies) < head && stalled.Elapsed < Effort.Patience)
             {
-                // Each wait ends after ten seconds, which a busy machine may need.
                 foreach (var index in reached.Lagging)
                     await runner.WaitForIndex(index.Name, head);
-                reached = await runner.WaitFor(head);
+                (var before, reached) = (reached, await runner.WaitFor(head));
+                if (reached.Progress > before.Progress || reached.Policies > before.Policies)
+                    stalled.Restart();
             }
 
             Assert.True(reached.Indexes >= head && reached.Policies >= head,
