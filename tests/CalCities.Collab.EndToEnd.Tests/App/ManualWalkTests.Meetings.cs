@@ -80,7 +80,9 @@ public sealed partial class ManualWalkTests
         foreach (var other in Others[1..])
             await Send(other.Value, Meeting.Stream, new MeetingCommand.CheckIn(other, other, false));
         await chair.Sees("There is a quorum.");
-        await chair.Press("Call to order", "Yes, call to order now", "Undo the call to order", "Call to order", "Yes, call to order now");
+        await chair.Press("Call to order", "Yes, call to order now");
+        await chair.Pick("Undo the call to order");
+        await chair.Press("Call to order", "Yes, call to order now");
     }
 
     private static async Task TakeUpAnItem(ManualReader chair, ManualReader member)
