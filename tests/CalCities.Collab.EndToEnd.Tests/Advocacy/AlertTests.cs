@@ -43,13 +43,14 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_rulemaking_that_staff_enter_is_found_opened_and_followed_like_a_bill()
+    public async Task A_rulemaking_that_staff_enter_is_followed_gets_a_citys_letter_and_can_be_renumbered()
     {
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", "/bills");
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Enter a rulemaking" }).ClickAsync();
         await staff.Page.GetByLabel("What is it about?").FillAsync("Small engines of parks departments");
         await staff.Page.GetByLabel("Which agency makes the rule?").FillAsync("Air Resources Board");
+        await staff.Page.GetByLabel("Who gets letters?").FillAsync("CARB\n1001 I Street");
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Enter it" }).ClickAsync();
         await Assertions.Expect(staff.Page.GetByRole(AriaRole.Heading, new() { Name = "Rulemaking 1" })).ToBeVisibleAsync();
         Assert.Empty(await staff.SeriousBarriers());
@@ -59,6 +60,23 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await member.Page.GetByRole(AriaRole.Link, new() { Name = "Rulemaking 1" }).ClickAsync();
         await member.Page.GetByRole(AriaRole.Button, new() { Name = "Follow Rulemaking 1" }).ClickAsync();
         await Assertions.Expect(member.Page.GetByRole(AriaRole.Button, new() { Name = "Following Rulemaking 1" })).ToBeVisibleAsync();
+
+        var address = staff.Page.Url;
+        await staff.Page.GotoAsync($"{address}?do=renumber");
+        await staff.Page.Locator("#live #renumber-kind").SelectOptionAsync("BudgetItem");
+        await OnPage.Press(staff, "Change the number");
+        await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Open Budget item 1" }).ClickAsync();
+        await Assertions.Expect(staff.Page.GetByText("Formerly Rulemaking 1")).ToBeVisibleAsync();
+        await staff.Page.GotoAsync($"{staff.Page.Url}?tab=positions&do=advise");
+        await staff.Page.Locator("#live #say-kind").SelectOptionAsync("UnderPolicy");
+        await staff.Page.GetByLabel("The existing policy that settles it").FillAsync("Clean air");
+        await OnPage.Press(staff, "Take the position");
+
+        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Open Budget item 1" }).ClickAsync();
+        await Assertions.Expect(member.Page.GetByRole(AriaRole.Button, new() { Name = "Following Budget item 1" })).ToBeVisibleAsync();
+        await OnPage.Press(member, "Write our city’s letter");
+        await Assertions.Expect(member.Page.Locator("h1")).ToHaveTextAsync("Letter to CARB");
+        await Assertions.Expect(member.Page.Locator(".sheet-of-paper")).ToContainTextAsync("1001 I Street");
         await staff.Leave();
         await member.Leave();
     }

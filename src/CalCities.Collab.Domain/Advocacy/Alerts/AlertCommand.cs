@@ -36,6 +36,10 @@ public abstract record AlertCommand : ICommand
     [GenerateSerializer, Immutable, Alias("alerts.reword")]
     public sealed record Reword(int Alert, string Ask, string Points) : AlertCommand;
 
+    /// <summary>Corrects an open alert's deadline. Everyone who was asked is told.</summary>
+    [GenerateSerializer, Immutable, Alias("alerts.set-deadline")]
+    public sealed record SetDeadline(int Alert, DateTimeOffset Due) : AlertCommand;
+
     /// <summary>"I called", with what they heard. The latest report on a legislator counts.</summary>
     [GenerateSerializer, Immutable, Alias("alerts.report-call")]
     public sealed record ReportCall(int Alert, LegislatorId Legislator, Heard Heard, string Note) : AlertCommand;

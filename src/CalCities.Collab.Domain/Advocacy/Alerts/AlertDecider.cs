@@ -22,7 +22,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 
     public static AlertView Initial => AlertView.Nothing;
 
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<AlertEvent> Decide(AlertView state, AlertCommand command, Circumstances given)
     {
@@ -35,12 +35,13 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             case (AlertCommand.NoteVote c, _):
                 return CallRules.NoteVote(state, c.RollCall, given);
             case (AlertCommand.Review c, _):
-                return Decision<AlertEvent>.Accept([.. from alert in state.Open
-                                                       let why = c.HasEnded ? AlertEnd.MeasureEnded : league?.OnBallot.Length > 0 ? AlertEnd.OnBallot
-                                                           : league is null or { IsDeclined: true } || !league.AsksAs(alert.Words) ? AlertEnd.PositionChanged
-                                                           : PositionFact.IsReplacedSince(alert.At, given.Fact<BillFact>(bill.Stream)?.Prints ?? []) ? AlertEnd.Replaced : (AlertEnd?)null
-                                                       where why is not null
-                                                       select new AlertEvent.Ended(alert.Id, why.Value, null)]);
+                return Decision<AlertEvent>.Accept(
+                [
+                    .. from alert in state.Open
+                       let why = c.HasEnded ? AlertEnd.MeasureEnded : WhyEnded(alert, given.Fact<BillFact>(bill.Stream), league)
+                       where why is not null
+                       select new AlertEvent.Ended(alert.Id, why.Value, null),
+                ]);
 
             case (AlertCommand.ReportCall c, var caller):
                 return CallRules.Report(state, c, caller);
@@ -59,6 +60,8 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
                 return state.Find(c.Alert) is { End: null } ? new AlertEvent.Ended(c.Alert, AlertEnd.Withdrawn, Byline.Of(by.Standing, GroupId.Board)) : AlertRefusals.NotOpen;
             case (AlertCommand.Reword c, Actor.Person by):
                 return CallRules.Reword(state, c, by);
+            case (AlertCommand.SetDeadline c, Actor.Person by):
+                return SetDeadline(state, c, by, given.Time);
             case (AlertCommand.Call c, Actor.Person by):
                 return Call(state, c, by, given, given.Fact<BillFact>(bill.Stream), league);
             default:
@@ -90,6 +93,28 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             : new AlertEvent.Called(state.Alerts.Length + 1, bill!.Number, league!.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)],
                 c.Members, Byline.Of(by.Standing, GroupId.Board))
             { Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null };
+    }
+
+    private static Decision<AlertEvent> SetDeadline(AlertView state, AlertCommand.SetDeadline c, Actor.Person by, DateTimeOffset now)
+    {
+        if (state.Find(c.Alert) is not { End: null } alert)
+            return AlertRefusals.NotOpen;
+        if (c.Due == alert.Due)
+            return Decision<AlertEvent>.Accept();
+        if (c.Due <= now || c.Due - now > Furthest)
+            return AlertRefusals.BadDue;
+        return new AlertEvent.DeadlineSet(c.Alert, c.Due, Byline.Of(by.Standing, GroupId.Board));
+    }
+
+    private static AlertEnd? WhyEnded(Alert alert, BillFact? bill, PositionFact? league)
+    {
+        if (bill?.Successor is not null)
+            return AlertEnd.Renumbered;
+        if (league?.OnBallot.Length > 0)
+            return AlertEnd.OnBallot;
+        if (league is null or { IsDeclined: true } || !league.AsksAs(alert.Words))
+            return AlertEnd.PositionChanged;
+        return PositionFact.IsReplacedSince(alert.At, bill?.Prints ?? []) ? AlertEnd.Replaced : null;
     }
 
     /// <summary>A second press can arrive after the first is recorded. Later, the same alert is meant as a reminder.</summary>

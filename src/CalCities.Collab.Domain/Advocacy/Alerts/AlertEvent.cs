@@ -25,6 +25,9 @@ public abstract record AlertEvent
     [GenerateSerializer, Immutable, Alias("alerts.reworded.v1")]
     public sealed record Reworded(int Alert, string Ask, string Points, Byline By) : AlertEvent;
 
+    [GenerateSerializer, Immutable, Alias("alerts.deadline-set.v1")]
+    public sealed record DeadlineSet(int Alert, DateTimeOffset Due, Byline By) : AlertEvent;
+
     /// <summary>It also answers the alert with Called.</summary>
     [GenerateSerializer, Immutable, Alias("alerts.call-reported.v1")]
     public sealed record CallReported(int Alert, LegislatorId Legislator, Heard Heard, string Note, Byline By) : AlertEvent, ISigned;
@@ -60,4 +63,6 @@ public enum AlertEnd
     Replaced = 4,
     /// <summary>The vote that the calls were about has been taken.</summary>
     Voted = 5,
+    /// <summary>The measure goes on under another number.</summary>
+    Renumbered = 6,
 }

@@ -25,6 +25,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         {
             AlertEvent.Called e => Call(bill, subject, e),
             AlertEvent.Reworded e => [new Revise(subject, KeyOf(e.Alert), Alert.InWords(view.Find(e.Alert)!.Due, e.Ask))],
+            AlertEvent.DeadlineSet e => TellDeadline(bill, subject, view.Number, view.Find(e.Alert)!),
             AlertEvent.Voted e => TellCallers(bill, subject, view, e),
             AlertEvent.Ended e => [new Retract(subject, KeyOf(e.Alert)), new Leave(Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert)))],
             _ => [],
@@ -43,6 +44,14 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         var tells = e.Members.GroupBy(one => NamesOf(one.Calls!.Value), one => one.Member, StringComparer.Ordinal).Select(callers =>
             new Tell(Audience.Of(callers), notice with { Sentence = $"The league asks you to call {callers.Key} about {e.Number}." }));
         return [join, .. tells];
+    }
+
+    private static NoticeAction[] TellDeadline(BillId bill, SubjectId subject, string number, Alert alert)
+    {
+        var sentence = $"The deadline of the league’s request on {number} has changed.";
+        var notice = new Notice(Called, subject, number, sentence, $"/alerts/{bill}")
+        { Excerpt = Alert.InWords(alert.Due, alert.Ask), Key = KeyOf(alert.Id), Due = alert.Due };
+        return [new Retract(subject, notice.Key), new Tell(Audiences.AskedToActOn(bill).Below(notice.Key), notice)];
     }
 
     private static string NamesOf(ImmutableArray<CallTarget> targets) => targets switch

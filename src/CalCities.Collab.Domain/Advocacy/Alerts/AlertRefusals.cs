@@ -11,7 +11,7 @@ public static class AlertRefusals
     public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No. Ask the chair to reopen it for the next agenda; send an alert once the Board decides.");
     public static readonly Refusal Stale = new("Stale", "The bill was amended after the position was taken. Confirm on the bill's page that it still applies, then send the alert.");
     public static readonly Refusal OnBallot = new("OnBallot",
-        "This measure has qualified for the ballot. Public resources may not be used to urge a vote on it (Government Code 54964), "
+        "This is a ballot measure. Public resources may not be used to urge a vote on it (Government Code 54964), "
         + "so no alert can be sent.");
     public static readonly Refusal HasEnded = new("HasEnded", "The bill is no longer active, so action alerts are closed.");
     public static readonly Refusal NothingToAsk = new("NothingToAsk",

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Alerts;
 public sealed class AlertRights : IRights
 {
     public static readonly Right Call =
-        new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "alerts.call", "alerts.reword", "alerts.withdraw")
+        new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "alerts.call", "alerts.reword", "alerts.set-deadline", "alerts.withdraw")
         { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     public static readonly Right Answer =

@@ -25,6 +25,7 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
             new(e.Alert, e.Words, e.Ask, e.Due, e.To, e.Members, e.By, recorded.Time, Alert.NoAnswers, null) { Script = e.Script })),
         AlertEvent.Reworded e => view.With(e.Alert, alert =>
             alert with { Ask = e.Ask, Script = alert.Script is { } script ? script with { Points = e.Points } : null }),
+        AlertEvent.DeadlineSet e => view.With(e.Alert, alert => alert with { Due = e.Due }),
         AlertEvent.CallReported e => view.With(e.Alert, alert =>
             alert.With(new CallReport(recorded.Actor.Member!.Value, e.Legislator, e.Heard, e.Note, e.By, recorded.Time))),
         AlertEvent.CallTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value, e)),
@@ -117,6 +118,7 @@ public sealed class AlertSight : ISight<AlertView, AlertEvent>
             AlertEvent.Answered or AlertEvent.CallReported or AlertEvent.CallTakenBack
                 when recorded.Actor.Member == viewer.Member => recorded,
             AlertEvent.Reworded e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
+            AlertEvent.DeadlineSet e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
             AlertEvent.Voted e when view.Find(e.Alert)?.TargetsOf(viewer.Member) is { IsEmpty: false } own => recorded with
             {
                 Event = new AlertEvent.Voted(e.Alert, e.Result.For(own), [.. e.Changed.Intersect(own.Select(one => one.Legislator))]),

@@ -23,7 +23,8 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
     /// <summary>What the city's letters speak for now: its own position, otherwise the league's in force; null where there is none.</summary>
     public PositionFact? Held(PositionFact? league) => Own is not { } own ? league
         // A city may not urge a vote either, whatever its own position is.
-        : new(Number, own.Words, null, own.Print) { OnBallot = league?.OnBallot ?? (BillNumber.IsProposition(Number) ? Number : ""), At = own.At };
+        : new(Number, own.Words, null, own.Print)
+        { OnBallot = league?.OnBallot ?? (BillNumber.IsBallotMeasure(Number) ? Number : ""), At = own.At };
 
     /// <summary>The letter to them for the position that holds now, while it hasn't been sent; there is one, however often it is begun. League: as in <see cref="Against"/>.</summary>
     public Letter? UnsentTo(Addressee to, BillFact bill, PositionFact? league) => To(to, bill, league).LastOrDefault(letter => letter.Stage is not LetterStage.Sent);
@@ -45,17 +46,18 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
         : league!.IsReplacedOn(bill.Prints) ? LetterRefusals.Replaced : LetterRefusals.Stale;
 
     /// <summary>What stands against any letter now, to whomever.</summary>
-    public Refusal? AgainstAny(BillFact bill, PositionFact? league) => bill.HasEnded ? LetterRefusals.HasEnded : Held(league) switch
+    public Refusal? AgainstAny(BillFact bill, PositionFact? league) => Held(league) switch
     {
+        _ when bill.HasEnded => bill.AgainstOldNumber() ?? LetterRefusals.HasEnded,
         null => LetterRefusals.NothingInForce,
         { OnBallot.Length: > 0 } => LetterRefusals.OnBallot,
         { IsDeclined: true } => LetterRefusals.Declined,
         { Words.Position: var position } => PositionFact.Asks(position) ? null : LetterRefusals.NothingToAsk,
     };
 
-    /// <summary>A committee has one code, and names as its sources have them.</summary>
     private IEnumerable<Letter> To(Addressee to, BillFact bill, PositionFact? league) => Letters.Where(letter =>
-        (letter.To.Kind, letter.To.Code) == (to.Kind, to.Code) && letter.IsOwn == Own is not null && Held(league)?.AsksAs(letter.Words) == true && !letter.IsReplacedOn(bill.Prints));
+        letter.To.IsSameAs(to) && letter.IsOwn == Own is not null && Held(league)?.AsksAs(letter.Words) == true
+        && !letter.IsReplacedOn(bill.Prints));
 
     public static CityLetters Blank(StreamId stream) => Nothing with { Id = new(stream.Key) };
 

@@ -78,12 +78,15 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
     public static Citation Cited(BillFact bill, Letter letter, Stationery stationery, Legislature legislature) => Cited(bill) with
     {
         Copies = CopiesFor(stationery.Owner, legislature),
-        Heading = LetterHeading.Of(letter, stationery, legislature),
+        Heading = LetterHeading.Of(letter, stationery, legislature, bill.Recipient),
     };
 
     /// <summary>The measure as a letter names it that is finished now.</summary>
-    public static Citation Cited(BillFact bill) =>
-        bill.Prints.FirstOrDefault() is { } print ? new(bill.Number, bill.Authors, bill.Subject, print.Id, print.Action, print.Date) : new(bill.Number, bill.Authors, bill.Subject, "", "", null);
+    public static Citation Cited(BillFact bill)
+    {
+        var print = bill.Prints.FirstOrDefault();
+        return new(bill.Number, bill.Authors, bill.Subject, print?.Id ?? "", print?.Action ?? "", print?.Date) { Name = bill.OutsideName };
+    }
 
     /// <summary>What the Governor is asked by who has this position: to sign (true), to veto (false), or nothing that they could do.</summary>
     public static bool? AsksToSign(Position position) => PositionFact.AsksForAye(position);

@@ -56,11 +56,24 @@ public enum AddresseeKind
     Floor = 1,
     /// <summary>Asked to sign or to veto.</summary>
     Governor = 2,
+    /// <summary>Whom staff named for a measure that they entered, such as an agency. Its code is empty.</summary>
+    Named = 3,
 }
 
 /// <summary>Code: the committee's or floor's in the Legislature's extract, empty for the Governor. Name as it reads: "Assembly Local Government Committee", "Senate", "Governor".</summary>
 [GenerateSerializer, Immutable, Alias("letters.addressee")]
-public sealed record Addressee(AddresseeKind Kind, string Code, string Name);
+public sealed record Addressee(AddresseeKind Kind, string Code, string Name)
+{
+    /// <summary>"the Senate", but "CalRecycle".</summary>
+    public string InSentence() => Kind == AddresseeKind.Named ? Name : $"the {Name}";
+
+    /// <summary>A committee has one code, and names as its sources have them.</summary>
+    public bool IsSameAs(Addressee other) =>
+        (Kind, Code) == (other.Kind, other.Code) && (Kind != AddresseeKind.Named || Name == other.Name);
+
+    /// <summary>From a name with an address below it.</summary>
+    public static Addressee Named(string recipient) => new(AddresseeKind.Named, "", recipient.Split('\n')[0]);
+}
 
 /// <summary>By what a city may speak without its council's vote on the very letter, or with it.</summary>
 [GenerateSerializer, Alias("letters.authority-kind")]
@@ -87,4 +100,8 @@ public sealed record Citation(string Number, string Authors, string Subject, str
     /// <summary>Null in letters that were finished before the hub printed one.</summary>
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LetterHeading? Heading { get; init; }
+
+    /// <summary>What the letter calls a measure whose number its recipient wouldn't know.</summary>
+    [Id(20), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Name { get; init; }
 }

@@ -19,16 +19,18 @@ public sealed record LetterHeading(string Letterhead, string From, string To, st
     private const string Capitol = "State Capitol\nSacramento, CA 95814";
 
     /// <summary>What the letter's writers entered, and otherwise what is usual for its recipient.</summary>
-    public static LetterHeading Of(Letter letter, Stationery stationery, Legislature legislature)
+    public static LetterHeading Of(Letter letter, Stationery stationery, Legislature legislature, string? recipient = null)
     {
-        var (address, salutation) = Usual(letter.To, legislature);
+        var (address, salutation) = Usual(letter.To, legislature, recipient);
         return new(stationery.Picture, stationery.Address, Or(AddressField, address), Or(SalutationField, salutation));
 
         string Or(string field, string usual) => Tidy(letter.Answer(field)) is { Length: > 0 } entered ? entered : usual;
     }
 
-    public static (string Address, string Salutation) Usual(Addressee to, Legislature legislature) => to.Kind switch
+    /// <param name="named">The name and address that staff entered for the measure.</param>
+    public static (string Address, string Salutation) Usual(Addressee to, Legislature legislature, string? named = null) => to.Kind switch
     {
+        AddresseeKind.Named => (named is not null && Addressee.Named(named) == to ? named : to.Name, "To Whom It May Concern:"),
         AddresseeKind.Governor => ($"The Governor of California\n{Capitol}", "Dear Governor:"),
         AddresseeKind.Floor =>
             ($"Members of the California State {to.Name}\n{Capitol}", to.Name == "Senate" ? "Dear Senators:" : "Dear Assemblymembers:"),

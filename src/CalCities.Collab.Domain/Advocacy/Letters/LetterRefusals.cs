@@ -9,7 +9,9 @@ public static class LetterRefusals
     public static readonly Refusal OnlyItsOfficials = new("OnlyItsOfficials", "Until a letter is sent, only that city's officials can read or edit it. Choose one of your city's letters.");
     public static readonly Refusal NoSuchMeasure = new("NoSuchMeasure", "Bill not found. Choose one from the list of bills.");
     public static readonly Refusal NothingInForce = new("NothingInForce", "Letters need a position, and the league has none on this bill. Wait for the Board's decision, or record your city's own position with its authority.");
-    public static readonly Refusal OnBallot = new("OnBallot", "This measure has qualified for the ballot. Public resources may not be used to campaign (Gov. Code 54964), so the league offers no letters on it. Your council may take a position by resolution in an open meeting.");
+    public static readonly Refusal OnBallot = new("OnBallot",
+        "This is a ballot measure. Public resources may not be used to campaign (Gov. Code 54964), "
+        + "so the league offers no letters on it. Your council may take a position by resolution in an open meeting.");
     public static readonly Refusal NothingToAsk = new("NothingToAsk", "There are no letters for Watch, Neutral or No position. To write one, record your city's own position first.");
     public static readonly Refusal Declined = new("Declined", "The Board was asked whether the league's position still stands and voted No. Wait until it decides again, or record your city's own position with its authority. Drafts are kept.");
     public static readonly Refusal HasEnded = new("HasEnded", "The bill is no longer active. Letters are closed. Drafts are kept.");

@@ -43,8 +43,7 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
     private static LetterWay ByPlace(
         BillView bill, DateTimeOffset now, HearingList? hearings, LetterRules rules, LegislativeCalendar calendar) => bill.PlaceNow() switch
         {
-            _ when bill.Facts is not null =>
-                new(null, null, "We offer no letters on this kind of measure. Its official page says where to send comments.", []),
+            _ when bill.Facts is { } facts => OfMeasure(bill.Number!.Rules, facts, now),
             { House: "Governor" } or { Location: "Enrollment" } => BeforeGovernor(GovernorsClock.Of(bill, calendar), now),
             { House: { } house, Secondary: "Committee", Location: { } code } =>
                 BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", rules.Of(code), now, hearings),
@@ -58,12 +57,26 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         };
 
     /// <summary>To whom a city may write: who has the bill, the houses, the Governor where the bill will come to one, and other committees that are to hear it.</summary>
-    public static ImmutableArray<Addressee> All(BillView bill, DateTimeOffset now, HearingList? hearings = null) =>
-    [
-        .. new[] { Now(bill, now).To, FloorOf("Assembly"), FloorOf("Senate"), bill.Number!.IsResolution ? null : Governor }.OfType<Addressee>()
-            .Concat(Coming(hearings, now).Select(CommitteeOf))
-            .DistinctBy(to => (to.Kind, to.Code)),
-    ];
+    public static ImmutableArray<Addressee> All(BillView bill, DateTimeOffset now, HearingList? hearings = null)
+    {
+        List<Addressee?> all = [Now(bill, now).To];
+        if (bill.Number!.Rules.LettersGoTo == LetterRecipient.Legislature)
+            all.AddRange([FloorOf("Assembly"), FloorOf("Senate"), bill.Number.IsResolution ? null : Governor]);
+        return [.. all.OfType<Addressee>().Concat(Coming(hearings, now).Select(CommitteeOf)).DistinctBy(to => (to.Kind, to.Code))];
+    }
+
+    private static LetterWay OfMeasure(MeasureRules rules, MeasureFacts facts, DateTimeOffset now)
+    {
+        if (rules.LettersGoTo == LetterRecipient.Nobody)
+            return new(null, null, rules.IsBallotMeasure ? LetterRefusals.OnBallot.Sentence : "Letters open once it is a bill.", []);
+        if (facts.Recipient is null)
+            return new(null, null, "Letters open once league staff say who gets them.", []);
+        var to = Addressee.Named(facts.Recipient);
+        if (facts.CommentsDue is not { } due)
+            return new(to, null, $"Letters go to {to.Name.TrimEnd('.')}.", []);
+        var words = $"{rules.WhatIsDue} to {to.Name} {(due > now ? "are" : "were")} due {California.DateAndTime(due).TrimEnd('.')}.";
+        return new(to, due, words, due > now ? [] : ["Send the letter anyway, though it may not become part of the record."]);
+    }
 
     /// <summary>The committee that holds a hearing.</summary>
     public static Addressee CommitteeOf(HearingRow hearing) => new(AddresseeKind.Committee, hearing.Hearing.Committee, $"{hearing.Committee} Committee");
@@ -86,6 +99,7 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         BillState.Law => $"{bill.Number} {(bill.End is null ? "was signed by the Governor" : "is now law")}",
         BillState.Dead => $"{bill.Number} {(bill.SessionEnd is null ? "has died" : "died when the session ended")}",
         BillState.SessionEnded => $"The {bill.Number!.SessionName()} session has ended",
+        BillState.Renumbered => $"{bill.Number} is now {bill.Successor!.Value.Number!.WithSession()}",
         _ => $"{bill.Number} was {BillStatus.NameOf(state).ToLowerInvariant()}",
     };
 

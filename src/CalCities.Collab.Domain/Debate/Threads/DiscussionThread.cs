@@ -80,6 +80,10 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
     [Id(13)]
     public int ProposalsBeforeBill { get; init; }
 
+    /// <summary>The bill that it had before its present one.</summary>
+    [Id(73)]
+    public BillId? EarlierBill { get; init; }
+
     public Entry? this[PostId id] => id.Value is { } key && Posts.TryGetValue(key, out var entry) ? entry : null;
 }
 

@@ -126,6 +126,10 @@ public abstract record ThreadCommand : ICommand
     [GenerateSerializer, Immutable, Alias("threads.set-bill")]
     public sealed record SetBill(BillId? Bill, bool IsWarned) : ThreadCommand;
 
+    /// <summary>Its measure has another number; by the hub's rule alone. IsReturn: it moves only if it came from there.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.follow-measure")]
+    public sealed record FollowMeasure(BillId From, BillId To, bool IsReturn, Byline By) : ThreadCommand;
+
     [GenerateSerializer, Immutable, Alias("threads.move")]
     public sealed record Move(GroupId Group) : ThreadCommand;
 

@@ -41,10 +41,15 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public const int MaxOutcomeLength = 600;
 
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 8;
+    public static int FoldVersion => 9;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
-        given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
+        (command, given.Actor) switch
+        {
+            (ThreadCommand.FollowMeasure c, _) => RepairRules.FollowMeasure(state, c, given),
+            (_, Actor.Person person) => Decide(state, command, person, given),
+            _ => ThreadRefusals.OnlyPeople,
+        };
 
     private static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Actor.Person by, Circumstances given) =>
         (state, command) switch
@@ -123,6 +128,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         if (!ThreadRights.MayWrite(by.Standing, c.Group))
             return ThreadRefusals.NoSeat;
         var bill = c.Bill is { } id ? given.Fact<BillFact>(id.Stream) : null;
+        if (bill?.AgainstOldNumber() is { } renumbered)
+            return renumbered;
         if (c.Bill is not null && bill is null)
             return ThreadRefusals.NoSuchBill;
         var title = PlainText.Line(c.Title);

@@ -88,6 +88,8 @@ public sealed class ThreadRights : IRights
         "threads.close-as-duplicate", "threads.remove")
     { Never = Apart };
 
+    public static readonly Right FollowMeasure = new("any", ActorKinds.Rule, ThreadRefusals.MayNotEditHead, "threads.follow-measure");
+
     public static readonly Right UndoClosing = new("removed or closed as a duplicate",
         ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ThreadRefusals.OnlyTheChair, "threads.reopen")
     { Never = Apart };
@@ -114,7 +116,7 @@ public sealed class ThreadRights : IRights
     [
         ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide, Announce,
         Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda, EditHead, RequestWithholding, ConfirmWithholding,
-        UndoClosing, AskGroup,
+        UndoClosing, AskGroup, FollowMeasure,
     ];
 
     /// <summary>Who someone is to a thing in a group's thread that the owner wrote: the kinds to ask a row with.</summary>

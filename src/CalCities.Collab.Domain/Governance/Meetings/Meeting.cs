@@ -87,6 +87,10 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     [Id(56)]
     public string? League { get; init; }
 
+    /// <inheritdoc cref="MeetingEvent.RollOpened.BallotMeasuresNeed" />
+    [Id(57)]
+    public Threshold? BallotMeasuresNeed { get; init; }
+
     public Phase Phase => Business.Phase;
 
     /// <summary>The item that is up.</summary>

@@ -30,12 +30,12 @@ public abstract partial record MeetingCommand : ICommand
         BeginLateRecord c => [.. NeedsOf(c.Officer)],
         ListLateAttendance { Present.IsDefault: false } c => [.. c.Present.SelectMany(one => NeedsOf(one?.Occupant ?? default))],
         ReviseRoll c => [c.Group.Stream],
-        AddItem c => [.. NeedsOf(c.Item)],
-        AddItems c => [.. c.All().Take(MeetingLimits.MaxItems).SelectMany(NeedsOf).Distinct()],
+        AddItem c => AgendaRules.NeedsOf(c.Item),
+        AddItems c => AgendaRules.NeedsOf([.. c.All().Take(MeetingLimits.MaxItems)]),
         Excuse c => [.. NeedsOf(c.Seat)],
         UndoExcuse c => [.. NeedsOf(c.Seat)],
-        ChangeItem c => [.. NeedsOf(c.To)],
-        ReviseItem c => [.. NeedsOf(c.To)],
+        ChangeItem c => AgendaRules.NeedsOf(c.To),
+        ReviseItem c => AgendaRules.NeedsOf(c.To),
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
         MakeMotion c => [.. ReferralRules.NeedsOf(c)],
         CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
@@ -44,9 +44,6 @@ public abstract partial record MeetingCommand : ICommand
     };
 
     bool ICommand.NeedsParents => this is ListLateAttendance or BeginLateRecord or EnterLateItem or SubmitLateRecord or ConfirmLateRecord;
-
-    private static IEnumerable<StreamId> NeedsOf(ItemText item) =>
-        new[] { item.Bill?.Stream, item.Recommends?.Approves is { IsAcceptable: true } minutes ? minutes.Stream : null }.OfType<StreamId>();
 
     /// <summary>
     /// What is said in a noticed meeting is said in public; in one that was not noticed it is one conversation with all that is said of

@@ -114,6 +114,10 @@ public abstract partial record MeetingEvent
         /// <summary>The league's name, for the minutes.</summary>
         [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? League { get; init; }
+
+        /// <summary>Null for a body that doesn't decide, and in older logs, whose results stand.</summary>
+        [Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Threshold? BallotMeasuresNeed { get; init; }
     }
 
     /// <summary>

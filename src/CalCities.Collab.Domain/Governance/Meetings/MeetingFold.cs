@@ -86,7 +86,13 @@ internal static class MeetingFold
     };
 
     private static Meeting.Sitting Opened(MeetingPlan plan, Roll before, MeetingEvent.RollOpened e) =>
-        new(plan, new(e.Rules, e.Power) { Roll = RollFold.Opened(before, e), MinutesForm = e.MinutesForm, League = e.League });
+        new(plan, new(e.Rules, e.Power)
+        {
+            Roll = RollFold.Opened(before, e),
+            MinutesForm = e.MinutesForm,
+            League = e.League,
+            BallotMeasuresNeed = e.BallotMeasuresNeed,
+        });
 
     private static Meeting With(Meeting meeting, MeetingPlan plan) => meeting switch
     {

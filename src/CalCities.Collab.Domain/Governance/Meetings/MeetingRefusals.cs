@@ -39,7 +39,7 @@ public static class MeetingRefusals
         "This agenda has a proposed motion on this bill, so the bill can’t be on the consent calendar. Change that item instead.");
     public static readonly Refusal ItemDone = new("ItemDone", "That item has already been called and can't be changed.");
     public static readonly Refusal NamesNeeded = new("NamesNeeded",
-        "Someone is recused from or recorded separately on one item of the calendar, so votes must be by name: "
+        "One item of the calendar has a recusal, an exception or a majority of its own, so votes must be by name: "
         + "call the roll, or ask for unanimous consent.");
     public static readonly Refusal NotExcepted = new("NotExcepted",
         "A separate vote can be recorded only on a consent item that nobody has pulled, before the calendar is decided.");

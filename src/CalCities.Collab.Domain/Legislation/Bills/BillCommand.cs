@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 
@@ -10,7 +11,12 @@ public abstract record BillCommand : ICommand
 {
     private BillCommand() { }
 
-    ImmutableArray<StreamId> ICommand.Needs => this is CheckDeadlines ? [CalendarId.Legislature.Stream] : [];
+    ImmutableArray<StreamId> ICommand.Needs => this switch
+    {
+        CheckDeadlines => [CalendarId.Legislature.Stream],
+        Renumber { To: { Number: not null } to } => [to.Stream],
+        _ => [],
+    };
 
     /// <summary>Takes note of what an extract of the Legislature says of the bill.</summary>
     [GenerateSerializer, Immutable, Alias("bills.observe")]
@@ -51,5 +57,18 @@ public abstract record BillCommand : ICommand
 
     /// <summary>What happened to it on a day, and whether it ended with that.</summary>
     [GenerateSerializer, Immutable, Alias("bills.note")]
-    public sealed record Note(DateOnly On, string Text, MeasureEnd? End) : BillCommand;
+    public sealed record Note(DateOnly On, string Text, MeasureEnd? End) : BillCommand
+    {
+        /// <summary>The stage that it reached with that; null if it stays where it is.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MeasureStage? Stage { get; init; }
+    }
+
+    /// <summary>Gives a measure another number, kind or session, or ties it to a bill of the Legislature. Null undoes a tie.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.renumber")]
+    public sealed record Renumber(BillId? To) : BillCommand;
+
+    /// <summary>Makes this the successor of a measure, or undoes that; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.take-over")]
+    public sealed record TakeOver(BillId From, bool IsUndone, MeasureCopy? Copy, Byline By) : BillCommand;
 }

@@ -8,12 +8,13 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 12;
+    public static int FoldVersion => 13;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
         (state, command) switch
         {
             (_, BillCommand.RuleOnRewrite c) => Rewrites.Rule(state, c, given),
+            (_, BillCommand.TakeOver c) => Renumbering.TakeOver(state, c, given),
             (_, not (BillCommand.Observe or BillCommand.EndSession or BillCommand.CheckDeadlines)) => ByHand(state, command, given),
             (_, _) when BillRights.Observe.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
             (_, BillCommand.EndSession c) => SessionEnd.Decide(state, c, California.Day(given.Time)),
@@ -36,6 +37,10 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         Prints = state.Prints,
         Authors = state.AuthorNames,
         HasEnded = BillStatus.Of(state).HasEnded,
+        Successor = state.Successor,
+        Recipient = state.Facts?.Recipient,
+        OutsideName = number.Rules.HasOwnNumber ? null
+            : state.Subject.TrimEnd('.') + (state.Facts is { Docket: not "" and var docket } ? $" ({docket})" : ""),
     };
 
     private static Decision<BillEvent> Observe(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings, DateOnly today)

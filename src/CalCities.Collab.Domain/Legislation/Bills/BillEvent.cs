@@ -110,4 +110,17 @@ public abstract record BillEvent
     /// <summary>The text of a version, as a file.</summary>
     [GenerateSerializer, Immutable, Alias("bills.filed.v1")]
     public sealed record Filed(string Version, MeasureFile File, Kernel.Byline By) : BillEvent;
+
+    /// <summary>It goes on under another id. Copy is null where that is a bill of the Legislature.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.renumbered.v1")]
+    public sealed record Renumbered(BillId To, MeasureCopy? Copy, Kernel.Byline By) : BillEvent;
+
+    /// <summary>It was tied to that bill by mistake, and goes on by itself.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.untied.v1")]
+    public sealed record Untied(BillId From, Kernel.Byline By) : BillEvent;
+
+    /// <summary>It became the successor of a measure, or that was undone. No reader sees the threads and followers.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.took-over.v1")]
+    public sealed record TookOver(BillId From, bool IsUndone, ImmutableArray<Threads.ThreadId> Threads,
+        ImmutableArray<Members.MemberId> Followers, Kernel.Byline By) : BillEvent;
 }

@@ -17,6 +17,21 @@ public sealed record BillFact(string Number, string Subject) : Fact
     /// <summary>It became law, was vetoed or adopted, or died, or its session has ended.</summary>
     [Id(4)]
     public bool HasEnded { get; init; }
+
+    /// <inheritdoc cref="BillView.Successor" />
+    [Id(5)]
+    public BillId? Successor { get; init; }
+
+    /// <inheritdoc cref="MeasureFacts.Recipient" />
+    [Id(6)]
+    public string? Recipient { get; init; }
+
+    /// <summary>Its subject and docket, where only the hub knows it by its number; otherwise null.</summary>
+    [Id(7)]
+    public string? OutsideName { get; init; }
+
+    /// <summary>Why nothing new can start under this number; null if it can.</summary>
+    public Refusal? AgainstOldNumber() => Successor is { } successor ? BillRefusals.Renumbered(successor) : null;
 }
 
 /// <summary>A print of a bill, and since when the hub has known of it. Action and subject are empty where unknown.</summary>

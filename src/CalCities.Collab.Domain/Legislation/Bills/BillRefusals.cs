@@ -35,4 +35,13 @@ public static class BillRefusals
         $"A bill has {BillObservation.MaxActions} actions, {BillObservation.MaxVersions} versions, {BillObservation.MaxAuthors} authors, "
         + $"{BillAnalysis.MaxPerBill} analyses, "
         + $"{BillObservation.MaxRollCalls} roll calls of {BillObservation.MaxVotes} votes at most. Check the extract.");
+    public static readonly Refusal BadStage = new("BadStage", "Choose one of the stages that this kind of measure has.");
+    public static readonly Refusal BadRecipient = new("BadRecipient",
+        $"Give the name and address in up to {BillDecider.MaxRecipientLines} lines of {BillDecider.MaxRecipientLineLength} characters.");
+    public static readonly Refusal BadNewNumber = new("BadNewNumber", "Choose another kind, session or number, from 1 to 99999.");
+    public static readonly Refusal NoSuchBillToTie = new("NoSuchBillToTie",
+        "The hub has no such bill of the Legislature. Check the number, or try again after the next import.");
+
+    public static Refusal Renumbered(BillId successor) =>
+        new("Renumbered", $"This measure is now {successor.Number!.WithSession()}. Use that number instead.");
 }

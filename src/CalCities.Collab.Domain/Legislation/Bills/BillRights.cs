@@ -13,12 +13,15 @@ public sealed class BillRights : IRights
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     /// <summary>Measures that no extract tells of.</summary>
-    public static readonly Right Enter = new("not the Legislature's", ActorKinds.Staff, BillRefusals.OnlyStaff, "bills.enter", "bills.describe", "bills.add-version", "bills.note")
+    public static readonly Right Enter = new("not the Legislature's", ActorKinds.Staff, BillRefusals.OnlyStaff,
+        "bills.enter", "bills.describe", "bills.add-version", "bills.note", "bills.renumber")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
+
+    public static readonly Right TakeOver = new("any", ActorKinds.Rule, BillRefusals.OnlyStaff, "bills.take-over");
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see bill");
 
-    public static ImmutableArray<Right> Rows { get; } = [Observe, RuleOnRewrite, Enter, See];
+    public static ImmutableArray<Right> Rows { get; } = [Observe, RuleOnRewrite, Enter, TakeOver, See];
 
     public static bool MayEnter(Members.Standing standing) => Enter.Allows(Relations.Of(standing));
 }

@@ -33,6 +33,8 @@ public enum BillState
     Dead = 19,
     /// <summary>Its session is over, and the hub doesn't know how it ended.</summary>
     SessionEnded = 20,
+    /// <summary>It goes on under another number.</summary>
+    Renumbered = 21,
 }
 
 /// <summary>A measure's status. Every page, list, export and report takes it from <see cref="Of"/>.</summary>
@@ -48,8 +50,10 @@ public sealed partial record BillStatus(BillState State, string Words)
     {
         if (bill.Number is not { } number || bill.PlaceNow() is not { } place)
             return new(BillState.Unknown, "");
-        if (bill.Facts is not null)
-            return OfMeasure(bill, place);
+        if (bill.Successor is { } successor)
+            return new(BillState.Renumbered, $"Now {successor.Number!.WithSession()}");
+        if (bill.Facts is { } facts)
+            return OfMeasure(bill, facts);
         return Ending(bill, number, place) ?? Stop(bill, place) ?? Moving(bill, place);
     }
 
@@ -73,11 +77,13 @@ public sealed partial record BillStatus(BillState State, string Words)
         _ => state.ToString(),
     };
 
-    private static BillStatus OfMeasure(BillView bill, BillPlace place) => bill.End switch
+    private static BillStatus OfMeasure(BillView bill, MeasureFacts facts) => bill.End switch
     {
         "Adopted" => new(BillState.Adopted, "Adopted"),
         "Not adopted" => new(BillState.NotAdopted, "Not adopted"),
-        _ => new(BillState.UnderWay, place.Print),
+        _ when facts.CommentsDue is { } due => new(BillState.UnderWay,
+            $"{MeasureStages.NameOf(facts.Stage)}, {bill.Number!.Rules.WhatIsDue.ToLowerInvariant()} due {California.Date(due)}"),
+        _ => new(BillState.UnderWay, MeasureStages.NameOf(facts.Stage)),
     };
 
     /// <summary>The history decides, since a vetoed or dead bill's place can be a desk or a floor again.</summary>

@@ -76,6 +76,14 @@ public sealed record BillView(
     [Id(22)]
     public ImmutableArray<Hearings.HearingId> Heard { get; init; } = [];
 
+    /// <summary>What it goes on as, since staff renumbered it or tied it to a bill.</summary>
+    [Id(23)]
+    public BillId? Successor { get; init; }
+
+    /// <summary>The measures that go on as this one.</summary>
+    [Id(24)]
+    public ImmutableArray<BillId> Predecessors { get; init; } = [];
+
     /// <summary>The programs that tell of bills, as the log names them.</summary>
     public const string ImportProgram = "import", DemoProgram = "demo";
 
@@ -144,6 +152,11 @@ public sealed record BillView(
         BillEvent.Observed e => view with { AsOf = e.AsOf },
         BillEvent.Described e => view with { Facts = e.Facts, FactsSince = at },
         BillEvent.Filed e => view with { Files = view.Files.SetItem(e.Version, e.File) },
+        BillEvent.Renumbered e => view with { Successor = e.To, Predecessors = view.Predecessors.Remove(e.To) },
+        BillEvent.Untied => view with { Successor = null },
+        BillEvent.TookOver { IsUndone: true } e => view with { Predecessors = view.Predecessors.Remove(e.From) },
+        BillEvent.TookOver e =>
+            view with { Predecessors = view.Predecessors.Add(e.From), Successor = view.Successor == e.From ? null : view.Successor },
         _ => throw new UnreachableException($"No fold for {happened.GetType().Name}."),
     };
 
@@ -214,5 +227,6 @@ public sealed class BillSight : IActorSight<BillView, BillEvent>
 {
     public static BillView? For(Viewer viewer, BillView view) => view;
     public static BillView For(Actor? who, BillView view) => view;
-    public static Recorded<BillEvent>? For(Viewer viewer, BillView view, Recorded<BillEvent> recorded) => recorded;
+    public static Recorded<BillEvent>? For(Viewer viewer, BillView view, Recorded<BillEvent> recorded) =>
+        recorded.Event is BillEvent.TookOver e ? recorded with { Event = e with { Threads = [], Followers = [] } } : recorded;
 }

@@ -89,4 +89,12 @@ public abstract record PositionCommand : ICommand
     /// <summary>It has qualified for the ballot, as this measure ("Proposition 33, November 2028"); empty: it has not. From then on the league asks nobody for letters or calls on it.</summary>
     [GenerateSerializer, Immutable, Alias("positions.put-on-ballot")]
     public sealed record PutOnBallot(string Measure) : PositionCommand;
+
+    /// <summary>Hands the position to the measure's successor, if it has one; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.pass-on")]
+    public sealed record PassOn(Byline? RenumberedBy) : PositionCommand;
+
+    /// <summary>Takes a predecessor's position, or without a copy gives it back; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.inherit")]
+    public sealed record Inherit(BillId From, PositionCopy? Copy) : PositionCommand;
 }

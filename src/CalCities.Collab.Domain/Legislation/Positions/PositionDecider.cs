@@ -28,7 +28,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 12;
+    public static int FoldVersion => 13;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
@@ -39,6 +39,10 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
             PositionCommand.Conclude c => Conclude(state, c, BillOf(given)!),
             PositionCommand.Resume => state.Conclusion is null ? Decision<PositionEvent>.Accept() : new PositionEvent.Resumed(),
             PositionCommand.CheckFreshness => Staleness.Check(state, BillOf(given)!),
+            PositionCommand.PassOn c => Inheritance.PassOn(state, c, BillOf(given)!),
+            PositionCommand.Inherit c => Inheritance.Inherit(state, c, BillOf(given)!),
+            not PositionCommand.TakeBackEntry when BillOf(given)!.AgainstOldNumber() is { } renumbered => renumbered,
+            PositionCommand.TakeUnderPolicy c when NeedsBoard(new(given.To.Key), state, c.Words?.Position) => PositionRefusals.NeedsBoard,
             _ when given.Actor is Actor.Person by => Decide(state, command, by, given, BillOf(given)!),
             _ => PositionRefusals.OnlyStaff,
         };
@@ -64,7 +68,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
                 return EnterDecision(state, c, by, given, bill);
             case PositionCommand.TakeBackEntry c:
                 var mistake = PlainText.Line(c.Reason);
-                return state.Words.FirstOrDefault(word => word.Said == c.Said && word.IsStaffs()) is not { } entry
+                return state.Words.FirstOrDefault(word => word.Said == c.Said && word.IsStaffs() && word.Origin is null) is not { } entry
                     ? PositionRefusals.NotEntered
                     : entry.Standing == ResolutionStanding.TakenBack ? Decision<PositionEvent>.Accept()
                     : IsBad(mistake) ? PositionRefusals.TakeBackReason
@@ -110,6 +114,10 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
                 throw new UnreachableException($"No rule for {command.GetType().Name}.");
         }
     }
+
+    /// <summary>Whether staff can't take this position alone. They can watch any measure.</summary>
+    public static bool NeedsBoard(BillId bill, PositionView view, Position? position) =>
+        position != Position.Watch && (bill.Number?.Rules.NeedsBoard == true || view.OnBallot != "");
 
     /// <summary>The same entered twice is one.</summary>
     private static Decision<PositionEvent> EnterDecision(PositionView state, PositionCommand.EnterDecision c, Actor.Person by, Circumstances given, BillFact bill)
@@ -193,7 +201,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     private static Right RightFor(PositionCommand command) => command switch
     {
-        PositionCommand.Resolve => PositionRights.Resolve,
+        PositionCommand.Resolve or PositionCommand.PassOn or PositionCommand.Inherit => PositionRights.Resolve,
         PositionCommand.Conclude or PositionCommand.Resume or PositionCommand.CheckFreshness => PositionRights.Conclude,
         PositionCommand.AskReaffirmation or PositionCommand.Reopen => PositionRights.Reopen,
         PositionCommand.EnterDecision or PositionCommand.TakeBackEntry => PositionRights.Enter,

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -89,6 +90,14 @@ public abstract record PositionEvent
     /// <summary>The print that made it stale turned out to have the same words.</summary>
     [GenerateSerializer, Immutable, Alias("positions.fresh-again.v1")]
     public sealed record FreshAgain : PositionEvent;
+
+    /// <summary>The measure has this successor. Without a copy, it no longer has.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.passed-on.v1")]
+    public sealed record PassedOn(BillId To, PositionCopy? Copy) : PositionEvent;
+
+    /// <summary>An entry of a predecessor's position is new or has changed.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.inherited.v1")]
+    public sealed record Inherited(string Number, PositionWord Word, Confirmation? Confirmation) : PositionEvent;
 
     /// <summary>The measure has not ended after all.</summary>
     [GenerateSerializer, Immutable, Alias("positions.resumed.v1")]

@@ -37,6 +37,9 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
                 ShowInForce(e is { Standing: ResolutionStanding.Adopted, IsRedated: false } ? e.Words : null, e.By.Name),
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
             PositionEvent.EntryTakenBack => ShowInForce(null, ""),
+            PositionEvent.Inherited { Word: var word } => ShowInForce(
+                changed == view.InForce && California.Day(word.At) >= oldest ? word.Words : null,
+                PositionWord.Basis(word.Words, word.By?.Name)),
             PositionEvent.WentStale e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
             PositionEvent.Concluded e => TellOutcome(bill, e, AreaFollowers(bill, view)),
             // That it had ended was a mistake. A bill's own notice of its end has the ending's name as its key.
@@ -56,6 +59,8 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
                 var excerpt = Notice.Shorten($"{words.InWords()} ({by})");
                 var notice = About(bill, view.Number, Taken, sentence) with { Excerpt = excerpt, Key = KeyOf(changed!) };
                 var followers = Audiences.FollowersOf(subject).Plus(AreaFollowers(bill, view));
+                if (changed!.Origin is { } origin)
+                    followers = followers.Except(Audiences.FollowersOf(origin.Measure.Stream));
                 yield return new Tell(followers, notice) { IncludesActor = true, Claim = words.InWords() };
             }
 
@@ -71,7 +76,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     /// <summary>A committee's chairs hear how the Board answered its recommendation, and if that answer is taken back.</summary>
     private static IEnumerable<NoticeAction> TellCommittees(BillId bill, PositionView view, PositionWord? answer, DateOnly oldest)
     {
-        if (answer is not { By: { Power: GroupPower.Decides } by })
+        if (answer is not { By: { Power: GroupPower.Decides } by, Origin: null })
             yield break;
         var (subject, key) = (SubjectId.Of(bill.Stream), $"answer/{IdOf(answer)}");
         var isAdopted = answer.Standing == ResolutionStanding.Adopted;
@@ -160,5 +165,5 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     /// <summary>A motion keeps its id when its vote is corrected or taken again.</summary>
     private static string IdOf(PositionWord word) => word is { IsEntered: false, By: { } by }
         ? FormattableString.Invariant($"{by.Meeting}/{by.Motion}/{by.Item}")
-        : FormattableString.Invariant($"{word.Said}");
+        : FormattableString.Invariant($"{(word.Origin is { } origin ? $"{origin.Measure}/" : "")}{word.Origin?.Said ?? word.Said}");
 }

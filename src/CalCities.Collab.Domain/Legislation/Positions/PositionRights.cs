@@ -19,7 +19,8 @@ public sealed class PositionRights : IRights
     public static readonly Right Enter = new("decided elsewhere", ActorKinds.Staff, PositionRefusals.OnlyStaffEnter, "positions.enter-decision", "positions.take-back-entry")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
-    public static readonly Right Resolve = new("any", ActorKinds.Rule, PositionRefusals.OnlyByVote, "positions.resolve");
+    public static readonly Right Resolve = new("any", ActorKinds.Rule, PositionRefusals.OnlyByVote,
+        "positions.resolve", "positions.pass-on", "positions.inherit");
 
     public static readonly Right Conclude = new("any", ActorKinds.Rule, PositionRefusals.OnlyTheLegislature,
         "positions.conclude", "positions.resume", "positions.check-freshness");

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -31,11 +32,15 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
     [Id(8)]
     public Staleness? Staleness { get; init; }
 
+    /// <summary>The successor that holds this position now, so that lists show it once.</summary>
+    [Id(20)]
+    public BillId? PassedTo { get; init; }
+
     /// <summary>The hub found the position in force stale, and nobody has confirmed or replaced it since.</summary>
     public bool NeedsReview => Staleness is { IsSettled: false } found && found.Of == InForce?.Said && Conclusion is null;
 
     /// <summary>How voters will find it, whether it became a ballot measure or always was one; empty for all others.</summary>
-    public string BeforeVoters => OnBallot.Length == 0 && BillNumber.IsProposition(Number) ? Number : OnBallot;
+    public string BeforeVoters => OnBallot.Length == 0 && BillNumber.IsBallotMeasure(Number) ? Number : OnBallot;
 
     public static PositionView Nothing { get; } = new("", [], [], null, null);
 
@@ -113,6 +118,8 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
         PositionEvent.Concluded e => view with { Number = e.Number, Conclusion = new(e.End, e.Words, e.Asked, recorded.Time) },
         PositionEvent.Summarized e => view with { Number = e.Number, Summary = PlainText.IsBlank(e.Text) ? null : e },
         PositionEvent.Resumed => view with { Conclusion = null },
+        PositionEvent.PassedOn e => view with { PassedTo = e.Copy is null ? null : e.To },
+        PositionEvent.Inherited e => Inheritance.After(view, e, recorded.Version),
         PositionEvent.PutOnBallot e => view with { Number = e.Number, OnBallot = e.Measure },
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
@@ -205,6 +212,10 @@ public sealed record PositionWord(long Said, WordKind Kind, MotionWords Words, s
     /// <summary>What the body's chair had asked of it, where this closed it.</summary>
     [Id(10)]
     public Reopening? Answered { get; init; }
+
+    /// <summary>Set where it was said under an earlier number of the measure.</summary>
+    [Id(20), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public WordOrigin? Origin { get; init; }
 
     /// <summary>A recommendation that waited for the Board's next agenda.</summary>
     [Id(11)]

@@ -11,7 +11,7 @@ public sealed class FollowingRights : IRights
         "following.follow-bills", "following.unfollow-bills", "following.subscribe");
 
     public static readonly Right ByRule =
-        new("a bill that one listed or was assigned", ActorKinds.Rule, FollowingRefusals.NotYours, "following.follow-bills");
+        new("a bill that is listed, assigned or renumbered", ActorKinds.Rule, FollowingRefusals.NotYours, "following.follow-bills");
 
     public static readonly Right TakeOver =
         new("when accounts are merged", ActorKinds.Program, FollowingRefusals.NotYours, "following.take-over");

@@ -35,6 +35,14 @@ public sealed record BodyRules(
     [Id(141), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasPublicGallery { get; init; }
 
+    /// <summary>What a body that decides needs for a position on a ballot measure; null until staff set it.</summary>
+    [Id(142), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Threshold? BallotMeasures { get; init; }
+
+    /// <summary>It starts at two thirds of those present (bylaws of 2013, Art. VII, sec. 16).</summary>
+    public Threshold ForBallotMeasures() =>
+        (BallotMeasures ?? Threshold.TwoThirds with { Base = VoteBase.Present }) with { Abstentions = Main.Abstentions };
+
     /// <summary>The league's own rules: Rosenberg's, a majority of the seats present, more Yes than No, notice as the Brown Act has it.</summary>
     public static BodyRules OfTheLeague { get; } = new(
         RulesOfOrder.Rosenberg, QuorumRule.MajorityOfSeats, Threshold.Majority, TieRule.Fails, NotVotingIsPresent: true, UnreachableIsPresent: false, ChairBreaksTies: false,
@@ -46,7 +54,7 @@ public sealed record BodyRules(
     /// <summary>False for what nobody could meet by.</summary>
     public bool IsAcceptable =>
         Quorum is { Share: { Denominator: > 0, Numerator: >= 0 } } && (Quorum.Of == QuorumOf.Number ? Quorum.Share.Denominator == 1 : Quorum.Share.IsShare && !(Quorum.Exceed && Quorum.Share == Fraction.All))
-        && Main is { IsReachable: true }
+        && Main is { IsReachable: true } && (BallotMeasures is null || Threshold.Usual.Contains(BallotMeasures))
         && ObjectionSeconds is >= 0 and <= MaxObjectionSeconds && NoticeHours is >= 0 and <= MaxNoticeHours && SpecialNoticeHours is >= 0 and <= MaxNoticeHours
         && Enum.IsDefined(Order) && Enum.IsDefined(Tie) && Enum.IsDefined(Tally) && Enum.IsDefined(Quorum.Of) && Enum.IsDefined(Main.Base) && Enum.IsDefined(Main.Abstentions);
 }

@@ -69,7 +69,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 11;
+    public static int FoldVersion => 12;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, given)));

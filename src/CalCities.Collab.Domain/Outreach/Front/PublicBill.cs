@@ -42,7 +42,7 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
     /// <summary>Null where the league has said nothing in public.</summary>
     public static PublicBill? Of(BillView bill, PositionView said)
     {
-        if (bill.Number is not { } number)
+        if (bill.Number is not { } number || bill.Successor is not null)
             return null;
         var status = BillStatus.Of(bill);
         var (fate, day) = number.IsResolution ? default : FateOf(bill);
@@ -53,7 +53,8 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
         {
             Position = isAfterTheEnd ? EarlierAsked(said, word!) : word?.Words.Position,
             IsAmendedSince = freshness == Freshness.Stale && !status.HasEnded,
-            TakesLetters = status is { HasEnded: false, IsStopped: false } && said.BeforeVoters.Length == 0,
+            TakesLetters = status is { HasEnded: false, IsStopped: false } && said.BeforeVoters.Length == 0
+                && number.Rules.LettersGoTo != LetterRecipient.Nobody,
             Fate = fate,
             Year = fate == Fate.Open ? 0 : day.Year,
             Adopted =

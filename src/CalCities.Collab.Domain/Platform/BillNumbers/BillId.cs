@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Kernel;
 
@@ -33,7 +34,13 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
     public string Origin => Measure[0] == 'S' ? "Senate" : "Assembly";
 
     /// <summary>What it is where staff entered it; null for the Legislature's own measures.</summary>
-    public MeasureKind? Kind => Measures.KindOf(Measure);
+    public MeasureKind? Kind => Rules.Kind;
+
+    [JsonIgnore]
+    public MeasureRules Rules => Measures.OfType(Measure);
+
+    /// <summary>0 for what staff entered. There, Session tells apart measures that had the same number one after the other.</summary>
+    public int ExtraordinarySession() => Kind is null ? Session : 0;
 
     /// <summary>Its session as people write it: "2025–26". Numbers begin anew with each.</summary>
     public string SessionName() => $"{Years[..4]}–{Years[6..]}";
@@ -45,8 +52,11 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
     public DateOnly LastDayOfSession() => new(Math.Min(FirstYear() + 1, DateOnly.MaxValue.Year), 11, 30);
 
     /// <summary>As people write it: "AB 831", in an extraordinary session "ABX1 2", "Proposition 50".</summary>
-    public override string ToString() =>
-        string.Create(CultureInfo.InvariantCulture, $"{Measures.NameOf(Measure)}{(Session == 0 ? "" : $"X{Session}")} {Number}");
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture,
+        $"{Measures.NameOf(Measure)}{(ExtraordinarySession() == 0 ? "" : $"X{Session}")} {Number}");
+
+    /// <summary>"Proposition 50 (2025–26)".</summary>
+    public string WithSession() => $"{this} ({SessionName()})";
 
     /// <summary>As lists have them: the earlier years first, then by type, session and number.</summary>
     public static IComparer<BillNumber?> Order { get; } = Comparer<BillNumber?>.Create((one, other) =>
@@ -55,7 +65,8 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
             : (one?.Session, one?.Number).CompareTo((other?.Session, other?.Number)));
 
     /// <summary>Whether a measure that people write so is before the voters by its nature.</summary>
-    public static bool IsProposition(string written) => written.StartsWith($"{Measures.NameOf(Measures.TypeOf(MeasureKind.BallotMeasure))} ", StringComparison.Ordinal);
+    public static bool IsBallotMeasure(string written) =>
+        Measures.All.Any(kind => kind.IsBallotMeasure && written.StartsWith($"{kind.Name} ", StringComparison.Ordinal));
 
     /// <summary>Reads an official id; null for anything that no bill can be called.</summary>
     public static BillNumber? Of(BillId id) => Read(OfficialId().Match(id.Value ?? ""));

@@ -8,13 +8,13 @@ namespace CalCities.Collab.Bills;
 /// <summary>A bill's number in a text. Measure is null for a number without letters; Session is 0 for the regular one.</summary>
 public sealed record SpelledBill(string? Measure, int Session, int Number, int Start, int Length)
 {
-    /// <summary>Whether it can mean this bill, of whichever years. "H.R." is also the name of a bill in Congress.</summary>
+    /// <summary>Whether it can mean this bill, of whichever years. Both the Assembly and Congress have an HR 10.</summary>
     public bool Names(BillNumber bill) => bill.Number == Number && (Measure is null
-        || (bill.Session == Session && (bill.Measure == Measure || (Measure, bill.Kind) is ("HR", MeasureKind.FederalHouseBill))));
+        || (bill.ExtraordinarySession() == Session
+            && (bill.Measure == Measure || (Measure, bill.Measure) is ("HR", "USHR") or ("USHR", "HR"))));
 
     /// <summary>As the Legislature writes it: "AB 831", "ABX1 2".</summary>
-    public override string ToString() =>
-        string.Create(CultureInfo.InvariantCulture, $"{Measure}{(Session == 0 ? "" : $"X{Session}")} {Number}").TrimStart();
+    public override string ToString() => new BillNumber("", Session, Measure ?? "", Number).ToString().TrimStart();
 }
 
 /// <summary>Reads bill numbers as people write them: "ab831", "A.B. 831", "Assembly Bill No. 831", "AB–831", "ABX1 2".</summary>

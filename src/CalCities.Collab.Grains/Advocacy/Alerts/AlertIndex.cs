@@ -42,6 +42,11 @@ internal sealed class AlertIndex : IIndex
                 batch.TouchFound("select member from alert_members where bill = @key", bill);
                 break;
 
+            case AlertEvent.DeadlineSet e:
+                batch.Run("update alerts set due = @due where bill = @bill and alert = @Alert",
+                    new { bill, e.Alert, due = e.Due.ToUnixTimeMilliseconds() });
+                batch.TouchFound("select member from alert_members where bill = @key", bill);
+                break;
             case AlertEvent.Ended e:
                 batch.Run("update alerts set ended = 1 where bill = @bill and alert = @alert", new { bill, alert = e.Alert });
                 batch.TouchFound("select member from alert_members where bill = @key", bill);

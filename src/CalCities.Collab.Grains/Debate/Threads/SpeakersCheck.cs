@@ -8,7 +8,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>Before a thread gets another bill, finds the council members who took part, and whether they complete a majority.</summary>
 internal sealed class SpeakersCheck(IEventStore store, Kinds kinds, IGrainFactory grains) : ICommandCheck<ThreadCommand>
 {
-    public bool Takes(ThreadCommand command) => command is ThreadCommand.SetBill;
+    public bool Takes(ThreadCommand command) => command is ThreadCommand.SetBill or ThreadCommand.FollowMeasure;
 
     public async Task<Outcome> Deliver(Delivery<ThreadCommand> delivery)
     {
@@ -23,7 +23,8 @@ internal sealed class SpeakersCheck(IEventStore store, Kinds kinds, IGrainFactor
                 speakers.Add(new(member, body));
         }
 
-        var hasMajority = delivery.Command is ThreadCommand.SetBill { Bill: { } bill }
+        var target = (delivery.Command as ThreadCommand.SetBill)?.Bill ?? (delivery.Command as ThreadCommand.FollowMeasure)?.To;
+        var hasMajority = target is { } bill
             && await grains.FactOf(head.Group) is not { Guard: GuardMode.Off } && await CompleteAMajority(speakers, bill.Value);
         return await delivery.Execute(new SpeakersFact([.. speakers], hasMajority));
     }

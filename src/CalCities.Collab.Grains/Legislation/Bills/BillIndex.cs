@@ -25,7 +25,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
     private readonly ViewCache views = new(store, kinds, maxEvents: 2_000);
 
     public string Name => IndexName;
-    public int Version => 6;
+    public int Version => 7;
     public IReadOnlyList<string> Tables => ["bills", "bill_committees"];
 
     public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)

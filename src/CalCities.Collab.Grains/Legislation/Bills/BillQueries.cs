@@ -177,16 +177,16 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>The bills that a number in any spelling can mean, the latest session's first; none for words of a subject.</summary>
     public async Task<ImmutableArray<BillRow>> Numbered(string typed, CancellationToken cancel = default)
     {
-        // What staff entered has a name of its own, such as "Proposition 50".
-        var spelled = BillSpelling.Whole(typed);
-        if ((spelled ?? BillSpelling.Whole(SearchText.Words(typed).LastOrDefault() ?? "")) is not { Number: var number })
+        var text = PlainText.Line(typed);
+        var spelled = MeasureSpelling.In(text) is [var only] && only.Length == text.Length ? only : BillSpelling.Whole(text);
+        if (spelled is not { Number: var number })
             return [];
         var rows = await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
             $"{Select} where number = @number order by years desc, measure, session", new { number }, cancellationToken: cancel)), cancel);
         return
         [
-            .. rows.Select(row => row.ToBillRow())
-                .Where(row => spelled?.Names(row.Id.Number!) ?? SearchText.Of(row.Number) == SearchText.Of(typed)),
+            .. rows.OrderBy(row => (row.Measure != spelled.Measure, row.State == BillState.Renumbered))
+                .Select(row => row.ToBillRow()).Where(row => spelled.Names(row.Id.Number!)),
         ];
     }
 
@@ -221,10 +221,18 @@ public sealed class BillQueries(IHubDatabase database)
             """, cancellationToken: cancel)), cancel),
     ];
 
-    /// <summary>The first free number of a type that the hub itself counts.</summary>
-    public Task<int> NextNumber(string years, string type, CancellationToken cancel = default) => database.Read(async connection =>
-        (int)await connection.ExecuteScalarAsync<long>(new CommandDefinition(
-            "select cast(coalesce(max(number), 0) + 1 as bigint) from bills where years = @years and measure = @type", new { years, type }, cancellationToken: cancel)), cancel);
+    /// <summary>
+    /// The id for a measure that staff enter. Without a number, it is the next of its kind. A number that another measure has given up
+    /// gets a new id, so that links to that measure keep leading to it.
+    /// </summary>
+    public async Task<BillNumber> NumberFor(string years, string type, int? number, CancellationToken cancel = default)
+    {
+        var rows = (await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
+            $"{Select} where years = @years and measure = @type", new { years, type }, cancellationToken: cancel)), cancel)).ToList();
+        var same = rows.FindAll(row => row.Number == number);
+        var turn = same.Find(row => row.State != BillState.Renumbered)?.Session ?? same.Count;
+        return new(years, turn, type, number ?? (rows.Select(row => row.Number).DefaultIfEmpty().Max() + 1));
+    }
 
     /// <summary>The committees in which bills are now.</summary>
     public async Task<ImmutableArray<Committee>> CommitteesWithBills(CancellationToken cancel = default)

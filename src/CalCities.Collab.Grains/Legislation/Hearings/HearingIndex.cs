@@ -75,6 +75,10 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                 batch.Touch(AnyHearing);
                 batch.TouchFound("select distinct 'bill/' || b.bill from hearing_bills b join hearings_list h on h.id = b.hearing where h.code = @key", rule.Committee);
                 break;
+            case PositionEvent.PassedOn { Copy: not null }:
+                batch.Run("delete from hearing_minded where bill = @Key and by = @League", new { recorded.Stream.Key, League });
+                batch.Touch(AnyHearing);
+                break;
             case PositionEvent.Summarized:
                 break;
             // Every bill's end is told to its position, also where nobody ever said anything of it.
@@ -103,6 +107,7 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
     private static MotionWords? MayHold(PositionEvent said) => said switch
     {
         PositionEvent.TakenUnderPolicy e => e.Words,
+        PositionEvent.Inherited { Word: { Kind: WordKind.UnderPolicy } or { By.Power: GroupPower.Decides } } e => e.Word.Words,
         PositionEvent.Resolved { By.Power: GroupPower.Decides } e => e.Words,
         PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => e.Words,
         _ => null,

@@ -8,6 +8,8 @@ namespace CalCities.Collab.Positions;
 /// <summary>The league's positions across bills, from their index. Every member may read them.</summary>
 public sealed class PositionQueries(IHubDatabase database)
 {
+    public const string TopicOfBallotMeasures = "positions/ballot";
+
     /// <summary>Which position was in force when on each of a session's bills, the oldest first.</summary>
     public Task<ILookup<BillId, PositionPeriod>> Periods(string years, CancellationToken cancel = default) => database.Read(async db =>
     {
@@ -19,4 +21,11 @@ public sealed class PositionQueries(IHubDatabase database)
         return rows.ToLookup(row => new BillId(row.Bill),
             row => new PositionPeriod(new(row.Since, TimeSpan.Zero), (Position?)row.Position, [.. row.Prints.Split(' ')]));
     }, cancel);
+
+    /// <summary>The ballot measures on which the league has a position.</summary>
+    public async Task<BillId[]> OnBallotMeasures(CancellationToken cancel = default)
+    {
+        var query = new CommandDefinition("select bill from ballot_positions order by bill desc", cancellationToken: cancel);
+        return [.. (await database.Read(connection => connection.QueryAsync<string>(query), cancel)).Select(bill => new BillId(bill))];
+    }
 }

@@ -11,7 +11,7 @@ internal sealed class PublicBillIndex(IEventStore store, Kinds kinds) : IIndex
     public string Name => "public-bills";
 
     /// <summary>Also raise it when <see cref="PublicBill.Of"/> or a bill's status says something else.</summary>
-    public int Version => 1;
+    public int Version => 2;
 
     public IReadOnlyList<string> Tables => ["public_bills", "public_votes"];
 

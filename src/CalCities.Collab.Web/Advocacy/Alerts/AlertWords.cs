@@ -18,6 +18,7 @@ internal static class AlertWords
         AlertEnd.PositionChanged => "The league’s position has since changed. No action is needed.",
         AlertEnd.Replaced => "The bill has been amended into a different bill. No action is needed.",
         AlertEnd.Voted => "The vote has been taken. Thank you to everyone who called.",
+        AlertEnd.Renumbered => "The measure has a new number. Its page says whether the league still asks you to act.",
         AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources can’t be used to urge a vote on it, so this alert has ended.",
         _ => "The bill is no longer active. Thank you to everyone who acted.",
     };

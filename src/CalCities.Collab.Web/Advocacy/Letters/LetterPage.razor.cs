@@ -16,6 +16,8 @@ namespace CalCities.Collab.Letters;
 /// <summary>One letter of a city: its own officials fill it in, finish it and say that it was sent; others read it then.</summary>
 public sealed partial class LetterPage : LiveComponent
 {
+    private const string Portal = "https://calegislation.lc.ca.gov/Advocates/";
+
     // Two fields of the form make one authority. Braces stand in no question's name.
     private const string ByField = "{authority}", DayField = "{authority-day}";
 
@@ -66,7 +68,8 @@ public sealed partial class LetterPage : LiveComponent
     private Paper Paper => LetterFiles.PaperOf(Now, Cites, Against, Clock.GetUtcNow());
 
     /// <summary>Whether the bill has left whom the letter is to.</summary>
-    private bool IsPassedBy => !Measure.HasEnded && hearings?.Result is { } known && !LetterWay.All(bill!.View!, Clock.GetUtcNow(), known).Any(to => (to.Kind, to.Code) == (Letter!.To.Kind, Letter.To.Code));
+    private bool IsPassedBy => !Measure.HasEnded && hearings?.Result is { } known
+        && !LetterWay.All(bill!.View!, Clock.GetUtcNow(), known).Any(Letter!.To.IsSameAs);
 
     /// <summary>What the hub has, by field: one object a letter as it stands.</summary>
     private IReadOnlyDictionary<string, string> Values

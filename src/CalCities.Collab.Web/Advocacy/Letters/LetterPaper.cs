@@ -23,7 +23,7 @@ internal static class LetterPaper
             AddresseeKind.Floor => $"To all members of the {letter.To.Name}",
             _ => $"To the chair and members of the {letter.To.Name}",
         }),
-        .. Bold($"{cites.Number}{(cites.Authors.Length > 0 ? $" ({cites.Authors})" : "")}: {cites.Subject.TrimEnd('.')}, {Version(cites)}"),
+        .. Bold(Subject(letter, cites)),
         .. Bold(Position(letter)),
         .. cites.Heading is { Salutation: var salutation } ? [PaperPart.Plain(salutation)] : (PaperPart[])[],
         .. PostPaper.Parts(Text(letter, cites)),
@@ -49,6 +49,14 @@ internal static class LetterPaper
         : cites.Action.StartsWith("Amended ", StringComparison.Ordinal) ? $"as amended in the {cites.Action["Amended ".Length..]} on {California.LongDate(day)}"
         : $"as {(cites.Action.Length == 0 ? "printed" : cites.Action.ToLowerInvariant())} on {California.LongDate(day)}";
 
+    private static string Subject(Letter letter, Citation cites)
+    {
+        var measure = $"{cites.Number}{(cites.Authors.Length > 0 ? $" ({cites.Authors})" : "")}: {cites.Subject.TrimEnd('.')}";
+        if (letter.To.Kind != AddresseeKind.Named)
+            return $"{measure}, {Version(cites)}";
+        return (cites.Name ?? measure) + (cites.Printed is { } day ? $", text of {California.LongDate(day)}" : "");
+    }
+
     /// <summary>What the letter asks, as its subject line says it.</summary>
     private static string Position(Letter letter) =>
         letter.To.Kind == AddresseeKind.Governor ? LetterDecider.AsksToSign(letter.Words.Position!.Value) == true ? "Request for signature" : "Request for veto"
@@ -70,7 +78,7 @@ internal static class LetterPaper
         foreach (var (piece, isField) in LetterText.Pieces(letter.Text))
             text.Append(!isField ? piece : piece switch
             {
-                LetterText.Bill => cites.Number,
+                LetterText.Bill => cites.Name ?? cites.Number,
                 LetterText.To => letter.To.Name,
                 LetterText.City => Or(letter.Answer(piece), "your city’s name"),
                 _ => Or(letter.Answer(piece), piece),

@@ -15,4 +15,6 @@ internal static class LetterWords
     };
 
     public static string Of(LetterProgress stage) => stage switch { LetterProgress.Sent => "Sent", LetterProgress.Finished => "Finished, not sent", _ => "Draft" };
+
+    public static string To(LetterRow row) => new Addressee(row.To, "", row.Name).InSentence();
 }

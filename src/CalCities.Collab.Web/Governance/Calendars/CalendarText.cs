@@ -42,7 +42,9 @@ internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Chan
 
     /// <summary>Until when one can comment on a measure that staff entered; null where there is no deadline.</summary>
     public static CalendarEntry? Of(BillView measure, long version) => measure is { Number: { } number, Facts.CommentsDue: { } due }
-        ? new($"comments-{number.Id}", (int)version, measure.FactsSince, measure.Place?.Status is "Adopted" or "Not adopted", $"{number}: comments due", due, null, "", $"{measure.Subject} {measure.Facts.From}", $"/bills/{number.Id}")
+        ? new($"comments-{number.Id}", (int)version, measure.FactsSince, BillStatus.Of(measure).HasEnded,
+            $"{number}: {number.Rules.WhatIsDue.ToLowerInvariant()} due", due, null, "",
+            $"{measure.Subject} {measure.Facts.From}", $"/bills/{number.Id}")
         : null;
 
     /// <summary>A hearing of bills that a member follows; when none of them is heard any more, it is cancelled for them.</summary>

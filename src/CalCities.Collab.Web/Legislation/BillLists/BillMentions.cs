@@ -34,7 +34,7 @@ internal sealed record BillMention(int Line, string Written, int Number, Spelled
         {
             null => SearchText.Of(bill.ToString()) == SearchText.Of(Written),
             { Measure: null } => true,
-            _ => bill.Measure == Spelled.Measure && bill.Session == Spelled.Session,
+            _ => Spelled.Names(bill) && (!IsFederal || bill.Rules.IsFederal),
         };
 }
 
@@ -154,7 +154,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     private static List<BillMention> InCell(int line, string text)
     {
         List<BillMention> mentions = [];
-        foreach (var bill in BillSpelling.In(text))
+        foreach (var bill in MeasureSpelling.In(text))
         {
             mentions.Add(new(line, bill.ToString(), bill.Number, bill));
             var continued = Continued().Matches(text, bill.Start + bill.Length);

@@ -42,7 +42,7 @@ internal static class PositionWords
         (ResolutionStanding.Rejected, Groups.GroupPower.Recommends) => "No recommendation: the motion failed",
         (ResolutionStanding.Rejected, _) => "The motion failed",
         (ResolutionStanding.Suspended, _) => "Suspended: being reconsidered",
-        (ResolutionStanding.TakenBack, _) when word.IsStaffs() => $"Taken back by staff: {word.TakenBackFor}",
+        (ResolutionStanding.TakenBack, _) when word.IsStaffs() || word.TakenBackFor != "" => $"Taken back by staff: {word.TakenBackFor}",
         (ResolutionStanding.TakenBack, _) => "The vote on this motion was voided, reconsidered or entered by mistake",
         _ => "",
     };

@@ -101,6 +101,22 @@ public sealed class CallRulesTests
     }
 
     [Fact]
+    public void Staff_correct_an_open_alerts_deadline_and_those_who_were_asked_are_told()
+    {
+        var sooner = new AlertCommand.SetDeadline(1, By.Start.AddDays(1));
+
+        var changed = Asked.When(sooner, Staff).After;
+
+        var told = AlertNotices.When(changed.Log[^1], changed.State).OfType<Notices.NoticeAction.Tell>().Single().Notice;
+        Assert.Equal((sooner.Due, sooner.Due, "The deadline of the league’s request on AB 9 has changed."),
+            (changed.State.Alerts[0].Due, told.Due, told.Sentence));
+        changed.When(sooner, Staff).ThenNothing();
+        Asked.When(sooner, Davis).ThenRefused(AlertRefusals.OnlyStaff);
+        Asked.When(sooner with { Due = By.Start }, Staff).ThenRefused(AlertRefusals.BadDue);
+        Noted(Called, Vote).When(sooner, Staff).ThenRefused(AlertRefusals.NotOpen);
+    }
+
+    [Fact]
     public void Rewording_needs_an_open_alert_a_request_and_talking_points()
     {
         var reword = new AlertCommand.Reword(1, "Ask for an aye.", "Three.");

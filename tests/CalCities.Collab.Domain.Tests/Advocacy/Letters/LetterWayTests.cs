@@ -137,7 +137,7 @@ public sealed class LetterWayTests
         var rule = LetterWay.Now(bill with { Number = bill.Number! with { Measure = "RULE" }, Place = Before("", null, null, "Under way"), Facts = new("Air Resources Board", "", null, "") }, default);
 
         Assert.Equal((null, "ACR 9001 was adopted. Letters are closed."), (adopted.To, adopted.Words));
-        Assert.Equal((null, "We offer no letters on this kind of measure. Its official page says where to send comments."), (rule.To, rule.Words));
+        Assert.Equal((null, "Letters open once league staff say who gets them."), (rule.To, rule.Words));
     }
 
     [Theory]

@@ -345,7 +345,7 @@ public sealed class FactCorrectionTests
     }
 
     /// <summary>The clerk enters the answers of the five seats, and the chair closes the vote.</summary>
-    private static FakeMeeting Called(FakeMeeting meeting, string answers)
+    internal static FakeMeeting Called(FakeMeeting meeting, string answers)
     {
         var motion = meeting.Now().Top!;
         var open = meeting.Do(Chair, new OpenVote(motion.Motion, VoteMethod.RollCall));
@@ -355,7 +355,7 @@ public sealed class FactCorrectionTests
             .Do(Chair, new CloseVote(vote));
     }
 
-    private static FakeMeeting Corrected(FakeMeeting meeting, FactCorrection fact)
+    internal static FakeMeeting Corrected(FakeMeeting meeting, FactCorrection fact)
     {
         var proposed = meeting.Do(Clerk, new ProposeCorrection(fact, "A slip"));
         var (number, waiting) = proposed.Plan().Minutes.Proposed.Single();

@@ -33,13 +33,14 @@ public sealed class MeasureByHandTests
 
         Assert.Equal((name, kind, called), (called.ToString(), called.Kind, BillNumber.Of(called.Id)));
         if (kind is { } known)
-            Assert.Equal(type, Measures.TypeOf(known));
+            Assert.Equal(type, Measures.Of(known).Type);
     }
 
     [Fact]
     public void What_staff_enter_is_a_bill_to_everything_else()
     {
-        Assert.Equal(("Small engines", "Under way", "Air Resources Board, 2026-07", Board), (Entered.State.Subject, Entered.State.Place!.Status, Entered.State.Whereabouts, Entered.State.Facts));
+        Assert.Equal(("Small engines", "Under way", "Under way, comments due Apr 25, 2025", Board),
+            (Entered.State.Subject, Entered.State.Place!.Status, Entered.State.Whereabouts, Entered.State.Facts));
         Assert.Equal(new BillFact("Rulemaking 1", "Small engines").Number, ((BillFact)BillDecider.Tell(Entered.State)!).Number);
         Entered.When(Enter, Staff).ThenRefused(BillRefusals.EnteredAlready);
     }

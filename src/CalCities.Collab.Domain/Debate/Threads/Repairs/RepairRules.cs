@@ -24,6 +24,8 @@ internal static class RepairRules
         if (c.Bill == book.About.Bill)
             return Decision<ThreadEvent>.Accept();
         var bill = c.Bill is { } id ? given.Fact<BillFact>(id.Stream) : null;
+        if (bill?.AgainstOldNumber() is { } renumbered)
+            return renumbered;
         if (c.Bill is not null && bill is null)
             return ThreadRefusals.NoSuchBill;
         if (!book.Submissions.IsEmpty)
@@ -34,6 +36,20 @@ internal static class RepairRules
         if (hasMajority && !c.IsWarned)
             return RepairRefusals.MajorityHasSpoken;
         return new ThreadEvent.BillSet(ThreadDecider.Line(book, by), book.About.Bill, c.Bill, bill?.Number, speakers, hasMajority);
+    }
+
+    /// <summary>It is the same matter under another number, so its motions stand.</summary>
+    public static Decision<ThreadEvent> FollowMeasure(DiscussionThread state, ThreadCommand.FollowMeasure c, Circumstances given)
+    {
+        if (ThreadRights.FollowMeasure.Against(Relations.Of(given.Actor)) is { } forbidden)
+            return forbidden;
+        if (state is DiscussionThread.Unopened)
+            return ThreadRefusals.NoSuchThread;
+        var book = ThreadDecider.BookOf(state);
+        if (book.About.Bill != c.From || (c.IsReturn && book.EarlierBill != c.To))
+            return Decision<ThreadEvent>.Accept();
+        var (speakers, hasMajority) = given.Fact<SpeakersFact>(given.To) ?? new([], HasMajority: false);
+        return new ThreadEvent.BillSet(c.By, c.From, c.To, c.To.Number!.ToString(), speakers, hasMajority);
     }
 
     public static Decision<ThreadEvent> Move(ThreadBook book, ThreadCommand.Move c, Actor.Person by, Circumstances given)

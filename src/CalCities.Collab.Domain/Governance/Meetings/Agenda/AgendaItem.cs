@@ -115,6 +115,12 @@ public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AmendsMinutes { get; init; }
 
+    /// <summary>Staff had marked its bill as qualified for the ballot when it was written.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOnBallot { get; init; }
+
+    public bool IsBallotMeasure() => IsOnBallot || Text.Bill?.Number?.Rules.IsBallotMeasure == true;
+
     /// <summary>Someone wrote it on an agenda, so what it recommends is staff's advice.</summary>
     public bool IsWrittenByStaff() => Source?.StartsWith(CarriedPrefix, StringComparison.Ordinal) != false;
 

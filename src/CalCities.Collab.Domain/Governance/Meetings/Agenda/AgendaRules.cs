@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -131,6 +132,15 @@ internal static class AgendaRules
         return new MeetingEvent.ItemAdded(ItemOf(plan.LastItem + 1, text, given) with { Source = source }, by);
     }
 
+    /// <summary>The items' bills and minutes, and the bills' positions as far as the door's limit leaves room for them.</summary>
+    public static ImmutableArray<StreamId> NeedsOf(params ItemText[] items)
+    {
+        var bills = items.Select(item => item.Bill).OfType<BillId>().Distinct().ToList();
+        var minutes = items.Select(item => item.Recommends?.Approves).OfType<MeetingId>().Where(id => id.IsAcceptable).Distinct();
+        List<StreamId> needs = [.. bills.Select(bill => bill.Stream), .. minutes.Select(id => id.Stream)];
+        return [.. needs, .. bills.Select(bill => PositionId.Of(bill).Stream).Take(ICommand.MaxNeeds - needs.Count)];
+    }
+
     private static Refusal? AgainstChanging(Turn turn, int item)
     {
         if (turn.Plan.Find(item) is null)
@@ -174,6 +184,7 @@ internal static class AgendaRules
         };
         return new(number, clean, text.Bill is { } bill ? given.Fact<BillFact>(bill.Stream)!.Number : null)
         {
+            IsOnBallot = text.Bill is { } id && given.Fact<PositionFact>(PositionId.Of(id).Stream) is { OnBallot: not "" },
             AmendsMinutes = clean.Recommends is { Approves: { } minutes, AsCorrected: true }
                 && given.Fact<MeetingFact>(minutes.Stream) is { HasApprovedMinutes: true },
         };

@@ -32,7 +32,7 @@ internal static class BusinessFold
             MeetingEvent.AskedToSpeak e => e is { Seat: null } or { Side: Side.PointOfOrder } ? business : Spent(Act.AskToSpeak),
             MeetingEvent.Recognised e => Debated(business, before.Speakers.Find(e.Speaker)!),
 
-            MeetingEvent.Moved e => Moved(before, e, by),
+            MeetingEvent.Moved e => Moved(before, plan, e, by),
             MeetingEvent.Seconded e =>
                 business.WithTop(motion => motion with { IsTakenUp = true, Second = e.Seat, SecondedBy = Named(before.Roll, e.Seat, by) }),
             MeetingEvent.TakenUpWithoutSecond => Spent(Act.GoOnWithoutSecond).WithTop(motion => motion with { IsTakenUp = true }),
@@ -59,7 +59,7 @@ internal static class BusinessFold
         Business Spent(Act act) => business.Spent(Move.Of(act));
     }
 
-    public static Business Moved(Session before, MeetingEvent.Moved e, ActorName by)
+    public static Business Moved(Session before, MeetingPlan plan, MeetingEvent.Moved e, ActorName by)
     {
         var business = before.Business.Spent(Move.Make(e.Kind)).MovedOn().WithTop(below => below with { IsDebated = true });
         var motion = new StatedMotion(e.Motion, e.Item, e.Seat, e.Kind, e.Words, Wording: 1, Second: null, e.Covers)
@@ -69,6 +69,9 @@ internal static class BusinessFold
             To = e.To,
             AlsoOn = e.AlsoOn ?? [],
         };
+        var onBallot = motion.Items.Select(plan.Find).OfType<AgendaItem>()
+            .Where(item => item.IsBallotMeasure() && (e.Covers.IsEmpty || item.Text.Recommends?.Position is not null));
+        motion = motion with { BallotItems = [.. onBallot.Select(item => item.Item)] };
         var stage = business.Stage < Stage.Debate ? Stage.Debate : business.Stage;
         return business with { Motions = business.Motions.Add(motion), LastMotion = e.Motion, Stage = stage };
     }

@@ -8,8 +8,8 @@ namespace CalCities.Collab.Meetings;
 public static class JoinedItems
 {
     public static readonly Refusal NotAlike = new("ItemsNotAlike",
-        "One motion covers only posted items for action that are still open and alike: all bills, all minutes, or neither. "
-        + "Take the others up one by one.");
+        "One motion covers only posted items for action that are still open and alike: all bills, all ballot measures, "
+        + "all minutes, or none of these. Take the others up one by one.");
 
     /// <summary>The items that a main motion on the one that is up could decide too.</summary>
     public static IEnumerable<AgendaItem> Of(MeetingPlan plan, Session session)
@@ -20,6 +20,7 @@ public static class JoinedItems
                where item.Item != up.Item && plan.Posted.Contains(item.Item) && !session.Business.HasTakenUp(item.Item)
                where item.Text.Kind == ItemKind.Action || plan.Pulled.Contains(item.Item)
                where item.Text.Resolution is null && SortOf(item.Text) == SortOf(own)
+               where session.BallotMeasuresNeed is null || item.IsBallotMeasure() == plan.Find(up.Item)!.IsBallotMeasure()
                select item;
 
         static (bool, bool, bool) SortOf(ItemText text) =>

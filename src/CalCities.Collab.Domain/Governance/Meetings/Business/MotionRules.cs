@@ -139,7 +139,8 @@ internal static class MotionRules
     /// <summary>Both are recorded, or neither.</summary>
     private static Decision<MeetingEvent> WithSecond(Turn turn, MeetingEvent.Moved moved, MemberId seconder)
     {
-        var seconded = SecondMotion(turn.After(BusinessFold.Moved(turn.Session, moved, turn.By.NameInLog)), new(moved.Motion, seconder));
+        var business = BusinessFold.Moved(turn.Session, turn.Plan, moved, turn.By.NameInLog);
+        var seconded = SecondMotion(turn.After(business), new(moved.Motion, seconder));
         if (seconded.Refusal is { } refusal)
             return refusal;
         return Decision<MeetingEvent>.Accept([moved, .. seconded.Events]);

@@ -112,7 +112,8 @@ public static class Parliamentarian
         if (Disposes(session, kind) && ForBylaws(session) is { } share)
             (threshold, cite, tie) = (share, "the rule for amending the bylaws", TieRule.Fails);
         var quorum = row.WithoutQuorum ? QuorumRule.NotAsked : rules.Quorum;
-        return new(threshold, quorum, tie, rules.NotVotingIsPresent, rules.UnreachableIsPresent, cite);
+        var usual = new VotingRule(threshold, quorum, tie, rules.NotVotingIsPresent, rules.UnreachableIsPresent, cite);
+        return BallotMeasureRule.ForMotion(session, usual);
     }
 
     /// <summary>What the pending motion needs because it amends the bylaws; null where the body's own rule asks as much.</summary>

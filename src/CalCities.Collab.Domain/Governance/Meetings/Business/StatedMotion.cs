@@ -39,6 +39,10 @@ public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionK
     [Id(15)]
     public ImmutableArray<int> AlsoOn { get; init; } = [];
 
+    /// <summary>Those of its items that are ballot measures. On a consent calendar, only those that recommend a position.</summary>
+    [Id(16)]
+    public ImmutableArray<int> BallotItems { get; init; } = [];
+
     /// <summary>Adopted, it ends its item without deciding it.</summary>
     internal bool EndsItem => Kind is MotionKind.Table or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone;
 

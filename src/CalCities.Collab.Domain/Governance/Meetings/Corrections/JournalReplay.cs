@@ -83,6 +83,8 @@ internal sealed class JournalReplay
             return;
         if (step.Event is Voted voted && Session.Roll.EntryOf(voted.Seat, step.Actor) == EnteredBy.Themselves)
             NoteOwnBallot(voted.Seat, voted.Choice, isCounted: false);
+        if (step.Event is VoteOpened opened && BallotMeasureRule.Corrected(Session, opened.Rule) is var rule && rule != opened.Rule)
+            step = step with { Event = opened with { Rule = rule } };
         if (step.Event is VoteClosed closed)
             step = Close(step, closed, hasBusinessAfter);
         if (step.Event is VoteCorrected { Why.IsDecided: true } corrected)

@@ -45,6 +45,9 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names, bool lis
     [
         new($"On {ItemOf(view.Plan!, apart.Item)}, counted separately: "),
         new($"{Outcome(done, apart.Why)}.", IsBold: true),
+        .. BallotMeasureRule.WasApplied(apart.Why.Rule) && IsCounted(done)
+            ? [new($" It needed {apart.Why.Needed} votes, {apart.Why.Rule.Threshold.Words}.")]
+            : Array.Empty<MinutesRun>(),
         .. new[] { SeatVote.No, SeatVote.Abstain, SeatVote.Recused }.Where(vote => apart.Why.Count.At(vote) > 0)
             .SelectMany(vote => Roll(done, apart.Why, vote, [])),
     ];

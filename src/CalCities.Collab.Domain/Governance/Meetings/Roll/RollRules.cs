@@ -23,6 +23,7 @@ internal static class RollRules
             Group = c.Group,
             MinutesForm = MinutesForms.OfNewRoll,
             League = LetterheadFact.In(turn.Given)?.League,
+            BallotMeasuresNeed = group.Power == GroupPower.Decides ? group.Rules.ForBallotMeasures() : null,
         };
     }
 

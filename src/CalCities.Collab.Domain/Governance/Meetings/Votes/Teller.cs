@@ -70,9 +70,9 @@ public static class Teller
     internal static IEnumerable<MeetingSeat> WithoutSuccessor(Roll roll, BallotBox vote) =>
         VacatedWithBallot(roll, vote).Where(seat => !vote.Successors.ContainsValue(seat.Holder));
 
-    /// <summary>Items of the calendar that is moved from which someone is recused, or on which someone is recorded otherwise.</summary>
+    /// <summary>Items of the pending calendar with a majority of their own, a recusal, or someone who is recorded otherwise.</summary>
     internal static IEnumerable<int> ItemsApart(Session session) => session.Top!.Covers.Where(item =>
-        session.Roll.Recusals.Values.Any(items => items.ContainsKey(item))
+        BallotMeasureRule.CountsApart(session, item) || session.Roll.Recusals.Values.Any(items => items.ContainsKey(item))
         || session.Business.ExceptionsOn(item).Values.Any(choice => choice != Choice.Yes));
 
     /// <summary>How each of <see cref="ItemsApart"/> comes out if its calendar is adopted.</summary>
@@ -80,8 +80,11 @@ public static class Teller
         [.. ItemsApart(session).Select(item => OutcomeOn(session, vote, item))];
 
     /// <summary>A tie on one item fails: the next calendar would be another motion, and the item tied on it again without end.</summary>
-    private static ItemOutcome OutcomeOn(Session session, BallotBox vote, int item) =>
-        new(item, AsRecorded(session, vote, Derivation.Of(vote.Rule with { Tie = TieRule.Fails }, ByName(session, vote, item))));
+    private static ItemOutcome OutcomeOn(Session session, BallotBox vote, int item)
+    {
+        var rule = BallotMeasureRule.ForItem(session, item, vote.Rule with { Tie = TieRule.Fails });
+        return new(item, AsRecorded(session, vote, Derivation.Of(rule, ByName(session, vote, item))));
+    }
 
     private static Derivation AsRecorded(Session session, BallotBox vote, Derivation why)
     {

@@ -35,7 +35,7 @@ internal static class VoteRules
             return VoiceVoteRefusals.MustBeCounted;
 
         var rule = Parliamentarian.RuleOf(session, motion.Kind);
-        if (c.Needs is not null && c.Needs != Parliamentarian.ForBylaws(session))
+        if (c.Needs is not null && c.Needs != (Parliamentarian.ForBylaws(session) ?? BallotMeasureRule.Needed(session)))
             rule = rule with { Threshold = c.Needs, Cite = "as stated by the chair for this motion" };
         return new MeetingEvent.VoteOpened(turn.Meeting.Journal.LastVote + 1, c.Motion, c.Method, rule) { TakenOnPaper = c.TakenOnPaper };
     }

@@ -15,7 +15,7 @@ public sealed class MotionNeeds(Action? changed = null)
     /// nothing was said of a substitute at all, as the motion in whose place it would stand.
     /// </summary>
     public Threshold? Of(Session session) =>
-        session.Top is { } top && MayBeSaidOf(session, top)
+        session.Top is { } top && MayBeSaidOf(session, top) && BallotMeasureRule.Needed(session) is null
         && session.Business.Motions.Reverse().Where(motion => MayBeSaidOf(session, motion)).Select(motion => SaidOf(session, motion.Motion)).FirstOrDefault(known => known is not null) is { } needed && needed != session.Rules.Main ? needed : null;
 
     public void Say(int motion, Threshold needed)
@@ -24,5 +24,6 @@ public sealed class MotionNeeds(Action? changed = null)
         changed?.Invoke();
     }
 
-    private Threshold? SaidOf(Session session, int motion) => said.GetValueOrDefault(motion) ?? session.Results.LastOrDefault(done => done.Motion.Motion == motion)?.Vote.Rule.Threshold;
+    private Threshold? SaidOf(Session session, int motion) => said.GetValueOrDefault(motion) ?? session.Results
+        .LastOrDefault(done => done.Motion.Motion == motion && !BallotMeasureRule.WasApplied(done.Vote.Rule))?.Vote.Rule.Threshold;
 }

@@ -8,10 +8,24 @@ scripts:
     with:
       number: { years: "20252026", measure: RULE, number: 1 }
       subject: Packaging producer responsibility regulations under SB 54 (2022)
-      facts: { from: CalRecycle, commentsDue: +40 17:00, address: "https://calrecycle.ca.gov/packaging/packaging-epr/" }
+      facts:
+        from: CalRecycle
+        commentsDue: +40 17:00
+        address: "https://calrecycle.ca.gov/packaging/packaging-epr/"
+        stage: Proposed
+        recipient: "CalRecycle\n1001 I Street\nSacramento, CA 95814"
   - by: staff
     do: bills.note
     with: { on: -15, text: "Draft regulations are open for public comment. (The dates here are made up for the demonstration.)" }
+
+- stream: position/202520260RULE1
+  acts:
+  - at: -10 08:40
+    by: staff
+    do: positions.take-under-policy
+    with:
+      words: { position: SupportIfAmended, condition: to list the costs for which producers must pay cities }
+      policy: "Sample policy: producers pay for the end of life of their packaging"
 
 - stream: briefing/sb54-packaging-law
   every: 20
@@ -305,6 +319,21 @@ scripts:
           - Send your letter before the committee’s deadline, so that your city is listed in the analysis.
 
           - Keep the whole day free. Bills are rarely heard in the order you expect.
+
+letters:
+- bill: 202520260RULE1
+  at: -9 10:00
+  sample: |-
+    On behalf of the {city}, I ask that the regulations list the costs for which producers must pay cities.
+
+    {What will the law cost your city?}
+  to: { kind: Named, name: CalRecycle }
+  answers:
+  - field: What will the law cost your city?
+    texts:
+    - Beyond carts and trucks, we expect new costs for outreach, contamination checks and reporting.
+    - Our material travels for hours before it is sorted, so most of our new cost is transportation.
+  writers: [eq-member-17, eq-member-25]
 
 threads:
 - id: sb54-regulations

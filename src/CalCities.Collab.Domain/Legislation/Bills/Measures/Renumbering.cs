@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Threads;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>What a measure takes along to its new number. Files are in the order of the versions.</summary>
+[GenerateSerializer, Immutable, Alias("bills.measure-copy")]
+public sealed record MeasureCopy(string Subject, MeasureFacts Facts, BillPlace Place, ImmutableArray<BillAction> History,
+    ImmutableArray<BillVersion> Versions, ImmutableArray<MeasureFile> Files);
+
+/// <summary>The discussions and followers that the door found under the number that a measure leaves.</summary>
+[GenerateSerializer, Immutable, Alias("bills.attached-fact")]
+public sealed record AttachedFact(ImmutableArray<ThreadId> Threads, ImmutableArray<MemberId> Followers) : Fact;
+
+/// <summary>
+/// A measure's id is its number, so with another number, kind or session it goes on in another stream: its successor. That is a new
+/// measure, one that it was before, or a bill of the Legislature.
+/// </summary>
+internal static class Renumbering
+{
+    public static Decision<BillEvent> Renumber(BillView state, BillCommand.Renumber c, Byline by, Circumstances given)
+    {
+        var own = state.Number!.Id;
+        if (c.To == state.Successor)
+            return Decision<BillEvent>.Accept();
+        if (c.To is null && state.Successor is { Number.Kind: null } tied)
+            return new BillEvent.Untied(tied, by);
+        if (state.Successor is { } successor)
+            return BillRefusals.Renumbered(successor);
+        if (c.To is not { Number: { } number } to || to == own)
+            return BillRefusals.BadNewNumber;
+        var target = given.Fact<BillFact>(to.Stream);
+        if (number.Kind is null && target is null)
+            return BillRefusals.NoSuchBillToTie;
+        if (number.Kind is not null && target is not null && target.Successor != own)
+            return BillRefusals.EnteredAlready;
+        return new BillEvent.Renumbered(to, number.Kind is null ? null : CopyFor(number.Rules, state), by);
+    }
+
+    public static Decision<BillEvent> TakeOver(BillView state, BillCommand.TakeOver c, Circumstances given)
+    {
+        if (BillRights.TakeOver.Against(Relations.Of(given.Actor)) is { } refusal)
+            return refusal;
+        var (threads, followers) = given.Fact<AttachedFact>(given.To) ?? new([], []);
+        List<BillEvent> events = state.Number is null ? [new BillEvent.Introduced(new BillId(given.To.Key).Number!)] : [];
+        // If a colleague has just entered that number, the entry keeps its details.
+        if (c.Copy is { } copy && (state.Number is null || state.Successor == c.From))
+            events.AddRange(Copied(state, copy, c.By));
+        return Decision<BillEvent>.Accept([.. events, new BillEvent.TookOver(c.From, c.IsUndone, threads, followers, c.By)]);
+    }
+
+    private static MeasureCopy CopyFor(MeasureRules rules, BillView state)
+    {
+        var facts = state.Facts!;
+        if (facts.Stage is { } stage && !rules.Stages.Contains(stage))
+            facts = facts with { Stage = null };
+        // A deadline for signatures is none for anything else.
+        if ((rules.Kind == MeasureKind.Initiative) != (state.Number!.Kind == MeasureKind.Initiative))
+            facts = facts with { CommentsDue = null };
+        return new(state.Subject, facts, state.Place!, state.History, state.Versions,
+            [.. state.Versions.Select(version => state.Files[version.Id])]);
+    }
+
+    /// <summary>Versions keep their ids, so that a position stays bound to the text that it was taken on.</summary>
+    private static IEnumerable<BillEvent> Copied(BillView state, MeasureCopy copy, Byline by)
+    {
+        yield return new BillEvent.Titled(copy.Subject);
+        yield return new BillEvent.Described(copy.Facts, by);
+        foreach (var (version, file) in copy.Versions.Zip(copy.Files).Reverse().Where(one => !state.Versions.Contains(one.First)))
+        {
+            yield return new BillEvent.Printed(version);
+            yield return new BillEvent.Filed(version.Id, file, by);
+        }
+
+        yield return new BillEvent.HistoryTold(copy.History);
+        yield return new BillEvent.Placed(copy.Place);
+    }
+}
