@@ -3,6 +3,7 @@ using CalCities.Collab.Changes;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
+using CalCities.Collab.Positions;
 using CalCities.Collab.SavedSearches;
 
 namespace CalCities.Collab;
@@ -15,6 +16,7 @@ internal static class LegislationArea
         builder.AddExtracts();
         builder.Services.AddSingleton<PrintDesk>().AddSingleton<AnalysisReader>().AddSingleton<HearingBackgrounds>();
         builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
+        builder.Services.AddSingleton<LeagueBills>().AddSingleton<PositionPreviews>();
         builder.Services.AddWeekOfHearings().AddSingleton<Inbox.INoticeEmails, ResultEmails>();
         builder.Services.AddSingleton<Mail.IMailSource, WeeklyMailSource>().AddSingleton<Mail.IMailWriter, WeeklyMailWriter>();
         builder.Services.AddHostedService<SavedSearchChecker>();

@@ -45,7 +45,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
             "/elections/secret-president", "/groups/eq?do=announce",
             "/threads/sb594-landfills/edit", "/admin/accounts/merge?from=eq-member-01&into=eq-member-02",
-            "/deadlines", "/admin/review?area=hced", "/admin/areas/hced", "/bills?area=hced",
+            "/deadlines", "/admin/review?area=hced", "/admin/areas/hced", "/bills?area=hced", "/admin/positions/import",
             $"/hearings/CX16-{Kernel.California.Day(TestClock.Now):o}/suspense?bills=league", "/hearings/reporters",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
@@ -58,7 +58,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
             "/league?kind=divisions", "/league/coastal-cities-group", "/resolutions", "/resolutions/annual/1",
             "/agendas/rt-last/minutes", "/agendas/eq-next/packet",
-            "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets", "/privacy",
+            "/priorities", "/positions", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets", "/privacy",
             .. Effort.Of<string[]>(gate: [], full:
             [
                 "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=departments", "/league/eq", "/league/latino",

@@ -113,19 +113,25 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_bills_priority_is_set_from_the_positions_desk()
+    public async Task A_bills_priority_is_set_in_its_cell_and_the_positions_desk_is_filtered_and_grouped()
     {
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", "/admin/positions");
         await Filter(staff, "306", 1);
-        await Expect(Rows(staff).Locator("[data-label=Position]")).ToHaveTextAsync("Oppose");
+        await Expect(Rows(staff).Locator(".chip")).ToHaveTextAsync("▼ Oppose");
         await Judge(staff, "positions");
         await Edit(staff);
-        await Type(staff, "#tier", "H");
-        await Expect(staff.Page.GetByText("Saved.")).ToBeVisibleAsync();
         await staff.Page.Keyboard.PressAsync("Escape");
+        await Expect(Rows(staff).Locator(".btn")).ToBeFocusedAsync();
+        await staff.Page.GetByLabel("Priority of AB 306").PressAsync("W");
+        await Expect(staff.Page.GetByText("Saved the priority of AB 306.")).ToBeVisibleAsync();
+        await Expect(staff.Page.GetByLabel("Priority of AB 306")).ToBeFocusedAsync();
 
-        await Expect(Rows(staff)).ToContainTextAsync("Hot bill");
+        await staff.Page.GetByLabel("Filter by Priority").SelectOptionAsync("Bill to watch");
+        await staff.Page.GetByLabel("Group by").SelectOptionAsync("Position");
+        await Expect(Rows(staff)).ToHaveTextAsync(["Oppose (1)"]);
+        await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Undo" }).PressAsync("Enter");
+        await Expect(staff.Page.GetByText("Nothing found. Remove a filter.")).ToBeVisibleAsync();
         await staff.Leave();
     }
 

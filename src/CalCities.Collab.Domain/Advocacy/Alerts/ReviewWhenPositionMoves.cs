@@ -11,7 +11,8 @@ public sealed class ReviewWhenPositionMoves : IPolicy<PositionEvent, AlertComman
     public static string Name => "review-alerts-when-position-moves";
 
     public static ImmutableArray<PolicyCommand<AlertCommand>> When(Recorded<PositionEvent> recorded) =>
-        recorded.Event is PositionEvent.TakenUnderPolicy or PositionEvent.Resolved or PositionEvent.DecisionEntered or PositionEvent.EntryTakenBack or PositionEvent.PutOnBallot or PositionEvent.Concluded
+        recorded.Event is PositionEvent.TakenUnderPolicy or PositionEvent.Resolved or PositionEvent.DecisionEntered
+            or PositionEvent.Imported or PositionEvent.EntryTakenBack or PositionEvent.PutOnBallot or PositionEvent.Concluded
             ? [new(AlertId.Of(new BillId(recorded.Stream.Key)).Stream, new AlertCommand.Review(recorded.Event is PositionEvent.Concluded))]
             : [];
 }

@@ -68,8 +68,12 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
 
     private static string Anew(BillId bill) => $"{bill}:anew";
 
-    private static DocketCommand.Enter Asked(string number, BillId bill, bool isReaffirmation, MotionWords? words) =>
-        new(Anew(bill), Item(isReaffirmation ? $"{number}: does the position stand on the amended text?" : $"{number}: position reopened by the chair", bill, words));
+    /// <summary>An imported position may lack its condition, and can't be moved as it stands then.</summary>
+    private static DocketCommand.Enter Asked(string number, BillId bill, bool isReaffirmation, MotionWords? words)
+    {
+        var question = isReaffirmation ? "does the position stand on the amended text?" : "position reopened by the chair";
+        return new(Anew(bill), Item($"{number}: {question}", bill, words?.AsPosition(int.MaxValue)));
+    }
 
     private static DocketCommand.Withdraw Answered(string number, BillId bill) => new(Anew(bill), Item($"{number}: position decided in the meantime", bill, null));
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -48,6 +49,8 @@ public abstract record BillReviewCommand : ICommand
         Mark { Changes.IsDefault: false } c =>
             [c.Area.Stream, .. c.Changes.Select(change => change?.To).OfType<BillMark>().Select(mark => mark.Bill.Stream)],
         Assign { Bills.IsDefault: false } c => [.. c.Bills.Select(bill => bill.Stream), .. c.Lead is { } lead ? new[] { lead.Stream } : []],
+        Import { Change.To: { } mark, Areas.IsDefault: false } c =>
+            [mark.Bill.Stream, .. c.Areas.Select(area => area.Stream), .. c.Lead is { } lead ? new[] { lead.Stream } : []],
         _ => [],
     };
 
@@ -57,6 +60,10 @@ public abstract record BillReviewCommand : ICommand
     /// <summary>Names the bills' lead lobbyist. With none, that of their area leads.</summary>
     [GenerateSerializer, Immutable, Alias("reviews.assign")]
     public sealed record Assign(ImmutableArray<BillId> Bills, MemberId? Lead) : BillReviewCommand;
+
+    /// <summary>One bill's areas and lead from an import or its undoing; by the hub's rule alone. What has changed since stays.</summary>
+    [GenerateSerializer, Immutable, Alias("reviews.import")]
+    public sealed record Import(MarkChange Change, ImmutableArray<GroupId> Areas, MemberId? ShownLead, MemberId? Lead) : BillReviewCommand;
 }
 
 /// <summary>Everything that can have happened in a review. Kinds are added, never changed: the log keeps them forever.</summary>
@@ -69,7 +76,12 @@ public abstract record BillReviewEvent
     public sealed record Marked(GroupId Area, BillMark Mark) : BillReviewEvent;
 
     [GenerateSerializer, Immutable, Alias("reviews.assigned.v1")]
-    public sealed record Assigned(BillId Bill, MemberId? Lead) : BillReviewEvent;
+    public sealed record Assigned(BillId Bill, MemberId? Lead) : BillReviewEvent
+    {
+        /// <summary>It came from an import or its undoing, so the lead isn't told.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsImported { get; init; }
+    }
 }
 
 /// <summary>A session's marks by area and bill, and the lead lobbyists that bills were assigned to.</summary>

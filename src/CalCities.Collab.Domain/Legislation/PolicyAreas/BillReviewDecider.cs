@@ -15,6 +15,7 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
 
     public static Decision<BillReviewEvent> Decide(BillReview state, BillReviewCommand command, Circumstances given) => command switch
     {
+        BillReviewCommand.Import c => Import(state, c, given),
         _ when PolicyAreaRights.Review.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
         BillReviewCommand.Mark c => Mark(state, c, given),
         BillReviewCommand.Assign c => Assign(state, c, given),
@@ -45,6 +46,27 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
             return PolicyAreaRefusals.LeadIsNotStaff;
         return Decision<BillReviewEvent>.Accept(
             [.. from bill in c.Bills.Distinct() where state.AssignedTo(bill) != c.Lead select new BillReviewEvent.Assigned(bill, c.Lead)]);
+    }
+
+    private static Decision<BillReviewEvent> Import(BillReview state, BillReviewCommand.Import c, Circumstances given)
+    {
+        if (PolicyAreaRights.Import.Against(Relations.Of(given.Actor)) is { } refusal)
+            return refusal;
+        if (c.Areas.IsDefault || c.Change is not var (mark, shown) || !IsWellFormed(mark, given))
+            return PolicyAreaRefusals.NotOfSession;
+        if (mark.Verdict == Verdict.Tracked && c.Areas.Any(area => PolicyAreaRights.NameOf(area, given) is null))
+            return PolicyAreaRefusals.NoSuchArea;
+        List<BillReviewEvent> events =
+        [
+            .. from area in c.Areas.Distinct()
+               where state.MarkOf(area, mark.Bill).Verdict == shown
+               select new BillReviewEvent.Marked(area, mark),
+        ];
+        // The lead from before an import may have left by the time that it is undone.
+        var lead = c.Lead is { } named && PolicyAreaRights.MayLead(named, given) ? c.Lead : null;
+        if (state.AssignedTo(mark.Bill) == c.ShownLead && lead != c.ShownLead)
+            events.Add(new BillReviewEvent.Assigned(mark.Bill, lead) { IsImported = true });
+        return Decision<BillReviewEvent>.Accept([.. events]);
     }
 
     private static bool IsWellFormed(BillMark? mark, Circumstances given) =>

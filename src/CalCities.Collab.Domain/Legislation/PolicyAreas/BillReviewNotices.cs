@@ -37,6 +37,8 @@ public sealed class BillReviewNotices : INoticeRules<BillReviewEvent>
         {
             Key = assigned.Bill.Value,
         };
+        if (assigned.IsImported)
+            return [new Retract(subject, notice.Key)];
         return [new Retract(subject, notice.Key), new Tell(Audience.Of(assigned.Lead), notice)];
     }
 }

@@ -12,7 +12,9 @@ public sealed class PolicyAreaRights : IRights
         "areas.set", "reviews.mark", "reviews.assign", "see area-rules", "see bill-review")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
-    public static ImmutableArray<Right> Rows { get; } = [Review];
+    public static readonly Right Import = new("any", ActorKinds.Rule, PolicyAreaRefusals.StaffReview, "reviews.import");
+
+    public static ImmutableArray<Right> Rows { get; } = [Review, Import];
 
     public static bool MayReview(Standing standing) => Review.Allows(Relations.Of(standing));
 

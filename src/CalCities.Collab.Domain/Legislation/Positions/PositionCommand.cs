@@ -14,7 +14,12 @@ public abstract record PositionCommand : ICommand
 {
     private PositionCommand() { }
 
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this is EnterDecision c ? [new BillId(to.Key).Stream, c.Group.Stream] : [new BillId(to.Key).Stream];
+    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    {
+        EnterDecision c => [new BillId(to.Key).Stream, c.Group.Stream],
+        Import { Position.Body: { } body } => [new BillId(to.Key).Stream, body.Stream],
+        _ => [new BillId(to.Key).Stream],
+    };
 
     /// <summary>What staff advise the bodies to decide, and why.</summary>
     [GenerateSerializer, Immutable, Alias("positions.recommend")]
@@ -39,6 +44,14 @@ public abstract record PositionCommand : ICommand
     /// <summary>Staff take back what they entered, or took under existing policy, by mistake. Said: which word.</summary>
     [GenerateSerializer, Immutable, Alias("positions.take-back-entry")]
     public sealed record TakeBackEntry(long Said, string Reason) : PositionCommand;
+
+    /// <summary>One row of the import with this id; by the hub's rule alone. By: who of staff imported it.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.import")]
+    public sealed record Import(string Id, PastPosition? Position, TierChange? Tier, Byline By) : PositionCommand;
+
+    /// <summary>Takes back what that import brought; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.undo-import")]
+    public sealed record UndoImport(string Id, TierChange? Tier, Byline By) : PositionCommand;
 
     /// <summary>What a body's motion means for the measure from now on; by the hub's rule alone. At: when it was decided.</summary>
     [GenerateSerializer, Immutable, Alias("positions.resolve")]

@@ -28,7 +28,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 12;
+    public static int FoldVersion => 13;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
@@ -39,6 +39,8 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
             PositionCommand.Conclude c => Conclude(state, c, BillOf(given)!),
             PositionCommand.Resume => state.Conclusion is null ? Decision<PositionEvent>.Accept() : new PositionEvent.Resumed(),
             PositionCommand.CheckFreshness => Staleness.Check(state, BillOf(given)!),
+            PositionCommand.Import c => ImportRules.Import(state, c, given, BillOf(given)!),
+            PositionCommand.UndoImport c => ImportRules.Undo(state, c, BillOf(given)!),
             _ when given.Actor is Actor.Person by => Decide(state, command, by, given, BillOf(given)!),
             _ => PositionRefusals.OnlyStaff,
         };
@@ -197,6 +199,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
         PositionCommand.Conclude or PositionCommand.Resume or PositionCommand.CheckFreshness => PositionRights.Conclude,
         PositionCommand.AskReaffirmation or PositionCommand.Reopen => PositionRights.Reopen,
         PositionCommand.EnterDecision or PositionCommand.TakeBackEntry => PositionRights.Enter,
+        PositionCommand.Import or PositionCommand.UndoImport => PositionImportRights.Deliver,
         _ => PositionRights.Advise,
     };
 

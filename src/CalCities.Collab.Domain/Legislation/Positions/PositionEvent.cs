@@ -48,6 +48,16 @@ public abstract record PositionEvent
         public bool Answers { get; init; }
     }
 
+    /// <summary>A position from staff's spreadsheet. By is null for staff's own, and Day where the file had none.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.imported.v1")]
+    public sealed record Imported(
+        string Number, string Import, MotionWords Words, EnteredFor? By, DateOnly? Day, string Print, string Note, Byline Line)
+        : PositionEvent;
+
+    /// <summary>An import was undone, and the league has said nothing else of the bill.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.untracked.v1")]
+    public sealed record Untracked : PositionEvent;
+
     /// <summary>Said: the version of the event by which staff had entered it; Name: the body.</summary>
     [GenerateSerializer, Immutable, Alias("positions.entry-taken-back.v1")]
     public sealed record EntryTakenBack(string Number, long Said, string Name, string Reason, Byline Line) : PositionEvent
@@ -84,7 +94,12 @@ public abstract record PositionEvent
 
     /// <summary>The position in force no longer matches the bill's text. IsReplaced: the bill has another subject now.</summary>
     [GenerateSerializer, Immutable, Alias("positions.went-stale.v1")]
-    public sealed record WentStale(string Print, bool IsReplaced) : PositionEvent;
+    public sealed record WentStale(string Print, bool IsReplaced) : PositionEvent
+    {
+        /// <summary>The bill was amended before its position was imported, so nobody is told.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsQuiet { get; init; }
+    }
 
     /// <summary>The print that made it stale turned out to have the same words.</summary>
     [GenerateSerializer, Immutable, Alias("positions.fresh-again.v1")]

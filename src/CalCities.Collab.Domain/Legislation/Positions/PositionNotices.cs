@@ -37,7 +37,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
                 ShowInForce(e is { Standing: ResolutionStanding.Adopted, IsRedated: false } ? e.Words : null, e.By.Name),
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
             PositionEvent.EntryTakenBack => ShowInForce(null, ""),
-            PositionEvent.WentStale e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
+            PositionEvent.WentStale { IsQuiet: false } e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
             PositionEvent.Concluded e => TellOutcome(bill, e, AreaFollowers(bill, view)),
             // That it had ended was a mistake. A bill's own notice of its end has the ending's name as its key.
             PositionEvent.Resumed =>
@@ -71,7 +71,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     /// <summary>A committee's chairs hear how the Board answered its recommendation, and if that answer is taken back.</summary>
     private static IEnumerable<NoticeAction> TellCommittees(BillId bill, PositionView view, PositionWord? answer, DateOnly oldest)
     {
-        if (answer is not { By: { Power: GroupPower.Decides } by })
+        if (answer is not { Import: null, By: { Power: GroupPower.Decides } by })
             yield break;
         var (subject, key) = (SubjectId.Of(bill.Stream), $"answer/{IdOf(answer)}");
         var isAdopted = answer.Standing == ResolutionStanding.Adopted;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -101,6 +102,8 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
             new(e.By.Group, e.By.Name, e.By.Power, new MeetingId(""), 0, 0, 0), ResolutionStanding.Adopted)
         { IsForBoard = e.ForBoard, Heard = recorded.Time }),
         PositionEvent.EntryTakenBack e => view with { Words = [.. view.Words.Select(word => word.Said == e.Said ? word with { Standing = ResolutionStanding.TakenBack, TakenBackFor = e.Reason } : word)], Reopening = e.AsksAgain ?? view.Reopening },
+        PositionEvent.Imported e => view with { Number = e.Number, Words = view.Words.Add(ImportRules.WordOf(e, recorded)) },
+        PositionEvent.Untracked => view.Settled(),
         PositionEvent.Confirmed e => view.Settled() with
         {
             Confirmations = view.Confirmations.Add(new(view.InForce!.Said, e.Print, recorded.Time, e.Reason, e.Direction, e.By)),
@@ -216,6 +219,18 @@ public sealed record PositionWord(long Said, WordKind Kind, MotionWords Words, s
 
     /// <summary>A body decided it elsewhere, and staff entered it: there is no vote of the hub.</summary>
     public bool IsEntered => By is not null && Line is not null;
+
+    /// <summary>Null unless it came from a spreadsheet.</summary>
+    [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImportMark? Import { get; init; }
+
+    /// <summary>The day on which it was taken; null if it was imported without one.</summary>
+    public DateOnly? KnownDay() => Import is { IsUndated: true } ? null : California.Day(At);
+
+    /// <summary>It was imported when the bill already had this print, which is therefore no news about the position.</summary>
+    public bool IsImportedAfter(BillPrint print) => print.Corrected is { } corrected
+        ? California.Day(corrected) < Import?.On
+        : print.Date < Import?.On;
 
     /// <summary>Staff entered or took it themselves, so they can take it back.</summary>
     public bool IsStaffs() => IsEntered || Kind == WordKind.UnderPolicy;

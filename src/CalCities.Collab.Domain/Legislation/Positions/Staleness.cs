@@ -22,6 +22,8 @@ public sealed record Staleness(long Of, string Print, bool IsReplaced)
         if (freshness == Freshness.Fresh)
             return state.NeedsReview ? new PositionEvent.FreshAgain() : Decision<PositionEvent>.Accept();
         var found = new Staleness(state.InForce.Said, FreshnessOf.LatestText(bill.Prints), freshness == Freshness.Replaced);
-        return found == state.Staleness ? Decision<PositionEvent>.Accept() : new PositionEvent.WentStale(found.Print, found.IsReplaced);
+        if (found == state.Staleness)
+            return Decision<PositionEvent>.Accept();
+        return new PositionEvent.WentStale(found.Print, found.IsReplaced) { IsQuiet = bill.Prints.All(state.InForce.IsImportedAfter) };
     }
 }

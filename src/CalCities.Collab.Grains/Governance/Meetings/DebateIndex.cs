@@ -39,7 +39,7 @@ internal sealed class DebateIndex : IIndex
                 OfMeeting(key, happened, batch);
                 break;
             case PositionEvent.Resolved or PositionEvent.DecisionEntered or PositionEvent.EntryTakenBack
-                or PositionEvent.Concluded or PositionEvent.Resumed:
+                or PositionEvent.Concluded or PositionEvent.Resumed or PositionEvent.Imported:
                 Touch(DebateQueries.SubjectOf(new BillId(key), default), batch);
                 break;
         }

@@ -75,6 +75,10 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                 batch.Touch(AnyHearing);
                 batch.TouchFound("select distinct 'bill/' || b.bill from hearing_bills b join hearings_list h on h.id = b.hearing where h.code = @key", rule.Committee);
                 break;
+            case PositionEvent.Untracked:
+                Unmind(recorded.Stream.Key, League);
+                Unmind(recorded.Stream.Key, Letters);
+                break;
             case PositionEvent.Summarized:
                 break;
             // Every bill's end is told to its position, also where nobody ever said anything of it.
@@ -87,9 +91,14 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                 Mind(bill, recorded.Stream.Key);
                 break;
             case FollowingEvent.Unfollowed { Subject: { Type: SubjectId.Bill, Key: var bill } }:
-                batch.Run("delete from hearing_minded where bill = @bill and by = @by", new { bill, by = recorded.Stream.Key });
-                batch.Touch(AnyHearing);
+                Unmind(bill, recorded.Stream.Key);
                 break;
+        }
+
+        void Unmind(string bill, string by)
+        {
+            batch.Run("delete from hearing_minded where bill = @bill and by = @by", new { bill, by });
+            batch.Touch(AnyHearing);
         }
 
         void Mind(string bill, string by)
@@ -103,6 +112,7 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
     private static MotionWords? MayHold(PositionEvent said) => said switch
     {
         PositionEvent.TakenUnderPolicy e => e.Words,
+        PositionEvent.Imported e => e.Words,
         PositionEvent.Resolved { By.Power: GroupPower.Decides } e => e.Words,
         PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => e.Words,
         _ => null,

@@ -8,6 +8,9 @@ namespace CalCities.Collab.Positions;
 /// <summary>The league's positions across bills, from their index. Every member may read them.</summary>
 public sealed class PositionQueries(IHubDatabase database)
 {
+    public Task<bool> HasAny() => database.Read(async db =>
+        (await db.QueryAsync<string>("select bill from positions_list where position is not null limit 1")).Any());
+
     /// <summary>Which position was in force when on each of a session's bills, the oldest first.</summary>
     public Task<ILookup<BillId, PositionPeriod>> Periods(string years, CancellationToken cancel = default) => database.Read(async db =>
     {

@@ -16,6 +16,17 @@ public sealed class PublicBillQueries(IHubDatabase database)
     public Task<ImmutableArray<PublicBill>> Named(IEnumerable<BillId> ids) =>
         List(Dialect.Among(database.IsPostgres, "bill", "@ids"), new { ids = ids.Distinct().Select(id => id.Value).ToArray() });
 
+    /// <summary>The bills of a session on which the league has a position.</summary>
+    public Task<ImmutableArray<PublicBill>> WithPosition(string years) =>
+        List("position is not null and bill >= @years and bill < @until", new { years, until = $"{years}A" });
+
+    /// <summary>The sessions that have such a bill, the latest first.</summary>
+    public async Task<ImmutableArray<string>> Sessions() =>
+    [
+        .. await database.Read(connection => connection.QueryAsync<string>(
+            "select distinct substr(bill, 1, 8) from public_bills where position is not null order by 1 desc")),
+    ];
+
     /// <summary>Those that met their fate in a year.</summary>
     public Task<ImmutableArray<PublicBill>> OfYear(int year) => List("year = @year", new { year });
 

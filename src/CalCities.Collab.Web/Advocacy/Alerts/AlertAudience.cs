@@ -20,12 +20,15 @@ internal sealed class AlertAudience(GroupQueries groups, CityQueries cities, Mem
     public async Task<(ImmutableArray<string> To, ImmutableArray<AskedMember> Members)> Of(IReadOnlySet<GroupId> chosen, IReadOnlySet<CityId> single)
     {
         var all = (await cities.All()).ToDictionary(city => city.City);
-        var names = (await groups.All()).ToDictionary(row => row.Group, row => row.Name);
+        var known = await groups.All();
+        var names = known.ToDictionary(row => row.Group, row => row.Name);
+        var divisions = known.Where(row => row.Kind == GroupKind.Division).Select(row => row.Group).ToList();
+        var isToAll = divisions.Count > 1 && chosen.IsSupersetOf(divisions);
         var seated = (await Task.WhenAll(chosen.Select(groups.Roster))).SelectMany(roster => roster).Where(row => row.Role is not Role.Guest and not Role.Clerk).Select(row => row.Member).ToHashSet();
         return
         (
-            [.. chosen.Select(group => names.GetValueOrDefault(group, group.Value)).Concat(single.Select(city => all[city].Name))
-                .Order(Kernel.SearchText.Alphabetical)],
+            [.. chosen.Select(one => isToAll && divisions.Contains(one) ? "All member cities" : names.GetValueOrDefault(one, one.Value))
+                .Distinct(StringComparer.Ordinal).Concat(single.Select(city => all[city].Name)).Order(Kernel.SearchText.Alphabetical)],
             [.. from member in (await members.Everyone()).Values.OrderBy(row => row.Member.Value, StringComparer.Ordinal)
                 let home = member.Home is { } city ? all.GetValueOrDefault(city) : null
                 where !member.IsSuspended && member.Duty is Duty.None or Duty.CityClerk

@@ -51,7 +51,7 @@ internal static class BillFeed
                                  where heard.Told is not null && !row.Hearing.IsFloor && !IsInHistory(row.Hearing, heard.Standing == HearingStanding.Set)
                                  select new BillFeedEntry($"hearing-{row.Hearing}-{heard.Told!.Value.ToUnixTimeMilliseconds()}", $"{bill.Number}: {HearingWords.Said(heard)}",
                                      string.Join(", ", new[] { HearingWords.Day(row.Hearing.Day), row.Committee, row.Clock is null ? "" : HearingWords.Time(row.Clock), row.Room }.Where(part => part.Length > 0)), heard.Told.Value));
-        if (position is { InForce: { Words.Position: { } taken } word })
+        if (position is { InForce: { Words.Position: { } taken } word } && !IsOnlyImported(position, word))
         {
             // Each of these is news, so each has an id and a time of its own: when the hub heard of it.
             var (declined, confirmed) = (position.Declined, position.Confirmed);
@@ -68,6 +68,10 @@ internal static class BillFeed
         }
 
         return [.. entries.OrderBy(entry => entry.Place, StringComparer.Ordinal).TakeLast(MaxEntries)];
+
+        bool IsOnlyImported(PositionView view, PositionWord inForce) =>
+            inForce.Import is not null && view is { Declined: null, Confirmed: null }
+            && (view.FreshnessOn(bill.Prints) == Freshness.Fresh || bill.Prints.All(inForce.IsImportedAfter));
 
         // Two committees may hear a bill on one day; of one that it waits to be sent to, the history doesn't say the code.
         bool IsInHistory(HearingId hearing, bool isSet) =>

@@ -39,6 +39,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.League, "News", "/news", "The league’s announcements"),
         new(PlaceKind.League, "Magazine", "/magazine", "Articles by month"),
         new(PlaceKind.League, "Priorities", "/priorities", "What the league works for this year"),
+        new(PlaceKind.League, "Our positions", "/positions", "Where the league stands on bills"),
         new(PlaceKind.League, "Wins", "/delivers", "What the league has achieved"),
         new(PlaceKind.League, "Get involved", "/welcome", "The league’s public pages"),
         new(PlaceKind.League, "Who to ask", "/contact", "Contact league staff"),
@@ -74,6 +75,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
 
         new(PlaceKind.Staff, "Review bills", "/admin/review", "Sort new bills into policy areas") { IsInSideBar = true, IsFor = IsStaff },
         new(PlaceKind.Staff, "Positions", "/admin/positions", "Every bill the league tracks") { IsInSideBar = true, IsFor = RunsHub },
+        new(PlaceKind.Staff, "Import positions", "/admin/positions/import", "From a spreadsheet") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Rosters", "/admin/rosters", "People and seats") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Public pages and applications", "/admin/front", "News, library and filings") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Standing notices", "/admin/notices", "What every agenda prints")

@@ -33,8 +33,6 @@ public sealed partial class ReviewPage
 {
     private const int MaxUndos = 200;
 
-    private static readonly TimeSpan PauseWhenTooFast = TimeSpan.FromSeconds(1);
-
     private readonly List<Done> history = [];
     private Task last = Task.CompletedTask;
     private string? said, refused;
@@ -164,7 +162,7 @@ public sealed partial class ReviewPage
     private async Task<Refusal?> TakeWatch(BillId bill, List<Undoing> undo)
     {
         var to = PositionId.Of(bill);
-        var take = new PositionCommand.TakeUnderPolicy(new(Position.Watch, "", ""), "Staff follow it, and ask nothing of the Legislature.");
+        var take = new PositionCommand.TakeUnderPolicy(new(Position.Watch, "", ""), PositionWords.WhyWatched);
         var outcome = await Send(to, take with { IsFirst = true });
         if (outcome is Outcome.Recorded taken)
             undo.Add(() => Try(to, new PositionCommand.TakeBackEntry(taken.Version, "Undone during the review.")));
@@ -206,20 +204,8 @@ public sealed partial class ReviewPage
     private async Task<Refusal?> Try<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command)
         where TCommand : class, ICommand => RefusalOf(await Send(to, command));
 
-    /// <summary>A hundred positions in one press are more than a minute's allowance, so the rest wait for it.</summary>
-    private async Task<Outcome> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand
-    {
-        var id = new CommandId(Guid.CreateVersion7().ToString("N"));
-        Outcome outcome;
-        while (RefusalOf(outcome = await Execute(to, id, command)) == KernelRefusals.TooFast)
-        {
-            said = "Still saving. Keep this page open.";
-            StateHasChanged();
-            await Task.Delay(PauseWhenTooFast, Clock, Gone);
-        }
-
-        return outcome;
-    }
+    private Task<Outcome> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
+        ExecuteOneOfMany(to, command, waiting => said = waiting);
 
     private sealed record Done(ImmutableArray<BillId> Bills, List<Undoing> Undo);
 }

@@ -55,7 +55,8 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     private static readonly RosterQuestion Hidden = new("hidden", "The workbook hides these rows. Should they be read?",
         [new("skip", "Skip hidden rows"), new(Take, "Read them too")]);
 
-    private static ListColumns Columns => BillFileColumns.Known;
+    /// <summary>Another kind of file has more columns, which its own reader takes from <see cref="Table"/>.</summary>
+    public ListColumns Columns { get; init; } = BillFileColumns.Known;
 
     /// <summary>The sheet that was read by its columns; null for a text or a file without headings.</summary>
     public ListTable? Table { get; private set; }
@@ -101,7 +102,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             findings.Note($"Columns that are not read: {string.Join(", ", others.Select(column => column.Name))}.");
         if (Table.Columns.Where(column => column is { Kind: "note", Example: not "" }).ToList() is { Count: > 1 } notes)
             findings.Note($"Columns that are joined as the note: {string.Join(", ", notes.Select(column => column.Name))}.");
-        return Shown(sheet, sheet.Rows).SelectMany(row => InRow(row, kinds));
+        return Shown(sheet, sheet.Rows).Where(row => !findings.LeavesOut(row.Line)).SelectMany(row => InRow(row, kinds));
     }
 
     private IEnumerable<SheetRow> Shown(RosterSheet sheet, IEnumerable<SheetRow> rows) =>

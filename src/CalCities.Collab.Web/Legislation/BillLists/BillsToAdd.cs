@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -15,17 +14,19 @@ internal sealed class BillsToAdd
     private readonly RosterFindings findings;
     private readonly bool isCounted;
     private readonly List<(NewBill Bill, string Words)> added = [];
-    private readonly List<string> listed = [], repeated = [], unknown = [];
-    private int total, open, leftOut, federal;
+    private readonly List<string> listed = [], repeated = [];
+    private readonly MentionedBills matches;
+    private int total;
 
-    private BillsToAdd(RosterFindings findings, bool isCounted) => (this.findings, this.isCounted) = (findings, isCounted);
+    private BillsToAdd(RosterFindings findings, bool isCounted, MentionedBills matches) =>
+        (this.findings, this.isCounted, this.matches) = (findings, isCounted, matches);
 
     public ImmutableArray<NewBill> Bills => [.. added.Select(one => one.Bill)];
 
     public IReadOnlyList<string> New => added.ConvertAll(one => one.Words);
     public IReadOnlyList<string> AlreadyListed => listed;
     public IReadOnlyList<string> Repeated => repeated;
-    public IReadOnlyList<string> Unknown => unknown;
+    public IReadOnlyList<string> Unknown => matches.Unknown;
     public RosterFindings Findings => findings;
 
     /// <summary>"5 bill numbers: 3 to add, 1 repeated, 1 unknown."</summary>
@@ -35,8 +36,8 @@ internal sealed class BillsToAdd
         {
             (int Count, string Words)[] parts =
             [
-                (added.Count, "to add"), (listed.Count, "already on the list"), (repeated.Count, "repeated"), (unknown.Count, "unknown"),
-                (open, "waiting for your answer"), (leftOut, "left out"), (federal, "left out as federal"),
+                (added.Count, "to add"), (listed.Count, "already on the list"), (repeated.Count, "repeated"), (Unknown.Count, "unknown"),
+                (matches.Open, "waiting for your answer"), (matches.LeftOut, "left out"), (matches.Federal, "left out as federal"),
             ];
             var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count:N0} {part.Words}");
             var numbers = Plural.Of(total, "bill number");
@@ -48,16 +49,10 @@ internal sealed class BillsToAdd
     public static BillsToAdd Of(
         ImmutableArray<BillMention> mentions, IEnumerable<BillOutline> known, BillListView list, bool isCounted, RosterFindings findings)
     {
-        var plan = new BillsToAdd(findings, isCounted) { total = mentions.Length };
-        var byNumber = known.Select(bill => (Bill: bill, bill.Id.Number)).ToLookup(one => one.Number?.Number);
+        var plan = new BillsToAdd(findings, isCounted, new(mentions, known, findings)) { total = mentions.Length };
         Dictionary<BillId, int> firstLines = [];
-        foreach (var mention in mentions.Where(plan.IsCalifornias))
+        foreach (var (mention, bill) in plan.matches.Found)
         {
-            var meant = byNumber[mention.Number].Where(one => mention.CanMean(one.Number!))
-                .OrderByDescending(one => one.Number!.Years, StringComparer.Ordinal)
-                .ThenBy(one => one.Number!.Measure != mention.LikelyMeasure).ThenBy(one => one.Number, BillNumber.Order);
-            if (plan.Choose(mention, [.. meant.Select(one => one.Bill)]) is not { } bill)
-                continue;
             if (!firstLines.TryAdd(bill.Id, mention.Line))
                 plan.repeated.Add($"Line {mention.Line}: {bill.Id.Number}. Only its first mention counts, on line {firstLines[bill.Id]}.");
             else if (list.Find(bill.Id) is not null)
@@ -75,48 +70,6 @@ internal sealed class BillsToAdd
     /// <summary>"AB 306 (2025–26, Schultz): Building regulations."</summary>
     public static string Describe(BillOutline bill) =>
         $"{bill.Id.Number} ({bill.Id.Number!.SessionName()}{(bill.Authors == "" ? "" : $", {bill.Authors}")}): {bill.Subject}";
-
-    private bool IsCalifornias(BillMention mention)
-    {
-        if (mention.IsFederal)
-        {
-            findings.Note($"{mention.Written} is left out as federal: the hub tracks California’s bills.", mention.Line);
-            federal++;
-            return false;
-        }
-
-        if (mention.Elsewhere == "")
-            return true;
-        var text = $"Are the bills of “{BillColumns.Start(mention.Elsewhere)}” before California’s Legislature?";
-        ImmutableArray<RosterOption> options = [new(RosterFindings.Out, "No, leave them out"), new("yes", "Yes")];
-        var answer = findings.Ask(new($"legislature {mention.Elsewhere}", text, options), mention.Line);
-        open += answer is null ? 1 : 0;
-        leftOut += answer is RosterFindings.Out ? 1 : 0;
-        return answer is not (null or RosterFindings.Out);
-    }
-
-    /// <summary>A number without letters is always asked about: it may be a date or a count.</summary>
-    private BillOutline? Choose(BillMention mention, BillOutline[] meant)
-    {
-        var session = mention.Year is { } year ? string.Create(CultureInfo.InvariantCulture, $" of {year}–{(year + 1) % 100:00}") : "";
-        var hasLetters = mention.Spelled is not { Measure: null };
-        if (meant.Length == 0)
-        {
-            unknown.Add($"Line {mention.Line}: {mention.Written}{session}");
-            return null;
-        }
-
-        if (meant.Length == 1 && hasLetters)
-            return meant[0];
-        var text = hasLetters
-            ? $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?"
-            : $"“{mention.Written}” has no prefix, such as AB. Which bill do you mean?";
-        var options = meant.Select(bill => new RosterOption(bill.Id.Value, Describe(bill))).Append(new(RosterFindings.Out, "Leave it out"));
-        var answer = findings.Ask(new($"bill {mention.Written}{session}", text, [.. options]) { HasProposal = hasLetters }, mention.Line);
-        open += answer is null ? 1 : 0;
-        leftOut += answer is RosterFindings.Out ? 1 : 0;
-        return Array.Find(meant, bill => bill.Id.Value == answer);
-    }
 
     private void Add(BillMention mention, BillOutline bill)
     {

@@ -19,6 +19,12 @@ public sealed partial class BillsPage : LiveComponent
     private static readonly (string Value, string Says)[] Sides =
         [("", "All"), (Opposed, "Opposed"), (Supported, "Supported"), (nameof(Position.Watch), "Watched")];
 
+    private static readonly (string Says, View View)[] Views =
+    [
+        ("All", new("", "", "")), ("Following", new("1", "", "")), ("Positions", new("", AnyPosition, "")),
+        ("Hot", new("", "", nameof(Tier.Hot))),
+    ];
+
     private static readonly (string Value, string Says)[] Houses =
     [
         ("Assembly", "In the Assembly"), ("Senate", "In the Senate"), ("Governor", "With the Governor"), ("Secretary of State", "Chaptered or filed"),
@@ -63,18 +69,26 @@ public sealed partial class BillsPage : LiveComponent
     private IEnumerable<(string, string, bool)> SideTabs =>
         Sides.Select(side => (side.Says, $"{Address("position", side.Value)}#results", side.Value == (PositionName ?? "")));
 
+    private View Shown => new(string.IsNullOrEmpty(Followed) ? "" : "1", PositionName ?? "", Priority ?? "");
+
+    /// <summary>The view that the address has. Whatever else it has counts as a filter.</summary>
+    private View Current => Array.Exists(Views, one => one.View == Shown) && Area is null ? Shown : new(Shown.Followed, "", "");
+
+    private IEnumerable<(string, string, bool)> ViewTabs => Views.Select(one => (one.Says,
+        Address(("followed", one.View.Followed), ("position", one.View.Position), ("priority", one.View.Priority)), one.View == Current));
+
     /// <summary>An old link may ask by one of the Legislature's own statuses.</summary>
     private IEnumerable<string> Statuses => (choices?.Result?.States ?? []).Select(BillStatus.NameOf).Append(Status ?? "")
         .Where(name => name.Length > 0).Distinct(StringComparer.Ordinal);
 
     /// <summary>In an area, its tabs show the position.</summary>
-    private int Filters => new[] { Session, House, CommitteeCode, Status, Followed, Area is null ? PositionName : null, Priority }
-        .Count(x => x is { Length: > 0 });
+    private int Filters => new[] { Session, House, CommitteeCode, Status }
+        .Concat(Shown == Current ? [] : [Area is null ? PositionName : null, Priority]).Count(x => x is { Length: > 0 });
 
     private int PageNow => int.TryParse(Page, NumberStyles.None, CultureInfo.InvariantCulture, out var page) ? Math.Clamp(page, 1, 1_000_000) : 1;
     private int Pages => ((found?.Total ?? 0) + BillQueries.PageSize - 1) / BillQueries.PageSize;
     private int Chosen => Filters + (string.IsNullOrEmpty(Sort) ? 0 : 1);
-    private bool IsNarrowed => HasText || Filters > 0 || Area is not null;
+    private bool IsNarrowed => HasText || Filters > 0 || Current != Views[0].View || Area is not null;
 
     private string Summary => found switch
     {
@@ -128,7 +142,9 @@ public sealed partial class BillsPage : LiveComponent
     private string AddressOf(int page) => $"{Address("page", page)}#results";
 
     /// <summary>This page with one thing otherwise; another search or filter begins at its first page. Blank names are left out.</summary>
-    private string Address(string name, object? value)
+    private string Address(string name, object? value) => Address((name, value));
+
+    private string Address(params (string Name, object? Value)[] changes)
     {
         var state = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
@@ -145,10 +161,13 @@ public sealed partial class BillsPage : LiveComponent
             ["sort"] = Sort,
             ["page"] = null,
         };
-        state[name] = value;
+        foreach (var (name, value) in changes)
+            state[name] = value;
         var query = state.Where(s => !string.IsNullOrWhiteSpace(s.Value?.ToString())).Select(s => $"{s.Key}={Uri.EscapeDataString(string.Create(CultureInfo.InvariantCulture, $"{s.Value}"))}");
         return string.Join('&', query) is { Length: > 0 } narrowed ? $"/bills?{narrowed}" : "/bills";
     }
+
+    private sealed record View(string Followed, string Position, string Priority);
 
     /// <summary>What the filters offer: where bills are now.</summary>
     internal sealed record Choices(

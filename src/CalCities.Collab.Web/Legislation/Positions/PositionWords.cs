@@ -9,6 +9,9 @@ namespace CalCities.Collab.Positions;
 /// <summary>Positions in words and signs, as pages write them.</summary>
 internal static class PositionWords
 {
+    /// <summary>Stands in place of a policy where staff only watch a bill.</summary>
+    public const string WhyWatched = "Staff follow it, and ask nothing of the Legislature.";
+
     /// <summary>The sign beside the words; hidden from what is read aloud.</summary>
     public static string Sign(Position position) => position switch
     {
@@ -32,9 +35,15 @@ internal static class PositionWords
     public static string Who(PositionWord word) => word.Kind switch
     {
         WordKind.Recommendation => "Staff recommendation",
+        _ when word.Import is { IsUndated: true } => "Staff, date unknown, imported",
+        _ when word.Import is not null => $"{word.By?.Name ?? "Staff"}, imported",
         WordKind.UnderPolicy => word.RestsOnPolicy() ? "Staff, under existing policy" : "Staff",
         _ => word.IsEntered ? $"{word.By!.Name}, entered by staff" : word.By!.Name,
     };
+
+    /// <summary>Only an imported position can be conditional without saying on what.</summary>
+    public static bool LacksCondition(Position? position, string condition) =>
+        position is Position.SupportIfAmended or Position.OpposeUnlessAmended && condition.Length == 0;
 
     /// <summary>What became of a body's motion, beside its words.</summary>
     public static string Became(PositionWord word) => (word.Standing, word.By?.Power) switch

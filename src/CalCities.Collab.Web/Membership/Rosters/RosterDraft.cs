@@ -25,15 +25,18 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
     public string Sheet { get; init; } = "";
 
     public string Address => QueryHelpers.AddQueryString(
-        Briefing is null ? "/admin/rosters" : $"/admin/briefings/{Uri.EscapeDataString(Briefing)}/list",
+        Briefing is null ? Kind.Page : $"/admin/briefings/{Uri.EscapeDataString(Briefing)}/list",
         new KeyValuePair<string, string?>[]
         {
             new("file", File), new("whole", Whole ? "true" : null), new("answers", Answers), new("form", IsForm ? "true" : null),
             new("partner", Partner),
         }.Where(part => !string.IsNullOrEmpty(part.Value)));
 
+    /// <summary>The page that previews it and the columns that it can have, unless it is a briefing's.</summary>
+    internal (string Page, ListColumns Columns) Kind { get; init; } = ("/admin/rosters", RosterColumns.Known);
+
     /// <summary>The columns that its kind of list can have.</summary>
-    internal ListColumns Known => Briefing is null ? RosterColumns.Known : PartnerListColumns.Known;
+    internal ListColumns Known => Briefing is null ? Kind.Columns : PartnerListColumns.Known;
 
     /// <summary>An element's id, which differs between the sheets on one page.</summary>
     internal string IdOf(string part) => Sheet is "" ? part : $"{part}-{Uri.EscapeDataString(Sheet)}";

@@ -8,7 +8,6 @@ using CalCities.Collab.Records;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
-using CalCities.Collab.Spreadsheets;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Rosters;
@@ -96,14 +95,8 @@ public sealed partial class RostersPage
 
     private async Task Upload(UploadInput form)
     {
-        if (form.File is null)
-            Refuse(RosterFileRefusals.NoFile);
-        else if (form.File.Length > RosterFile.MaxBytes)
-            Refuse(RosterFileRefusals.TooLarge);
-        else if (await Uploads.Read(form.File, Cancel) is not { } content || Sheets.Of(content).IsEmpty)
-            Refuse(RosterFileRefusals.Unreadable);
-        else
-            GoTo(new RosterDraft(await Files.Save(RosterFileKinds.Roster, content, Cancel), form.Whole).Address);
+        if (await ListUpload.Save(form.File, RosterFileKinds.Roster, Files, Refuse, Cancel) is { } file)
+            GoTo(new RosterDraft(file, form.Whole).Address);
     }
 
     /// <summary>An edit is a file of one row, or of none if it names nobody.</summary>

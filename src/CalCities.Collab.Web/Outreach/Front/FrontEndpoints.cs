@@ -17,7 +17,7 @@ internal static class FrontEndpoints
     private static readonly string[] Lists =
     [
         "/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/resolutions", "/contact", "/apply", "/roadmap",
-        "/briefings",
+        "/briefings", "/positions",
     ];
 
     public static void MapFront(this WebApplication app)

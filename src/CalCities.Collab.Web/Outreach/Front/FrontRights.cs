@@ -13,6 +13,6 @@ internal sealed class FrontRights : IRights
             "page /welcome", "page /mission", "page /membership", "page /member-cities", "page /league", "page /league/{Slug}",
             "page /priorities", "page /priorities/{Id}", "page /delivers", "page /advocacy", "page /contact", "page /news",
             "page /magazine", "page /news/{Id}", "page /delivers/{Id}", "GET /news.atom", "GET /pictures/{hash}.webp",
-            "page /privacy", "page /accessibility", "GET /sitemap.xml", "GET /robots.txt"),
+            "page /positions", "page /privacy", "page /accessibility", "GET /sitemap.xml", "GET /robots.txt"),
     ];
 }

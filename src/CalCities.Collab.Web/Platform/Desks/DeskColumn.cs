@@ -1,5 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Spreadsheets;
+using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Desks;
 
@@ -16,6 +17,15 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
 
     /// <summary>What its cell shows where the whole text is too long for a row.</summary>
     public Func<T, string?>? Excerpt { get; init; }
+
+    /// <summary>Drawn in place of its text: a chip, or a control that edits the cell.</summary>
+    public RenderFragment<T>? Cell { get; init; }
+
+    /// <summary>Gives it a filter under its heading, which offers these values of each row.</summary>
+    public Func<T, IEnumerable<string>>? FilterBy { get; init; }
+
+    /// <summary>The rows can be grouped by its text.</summary>
+    public bool CanGroup { get; init; }
 
     /// <summary>It is still searched and exported.</summary>
     public bool IsHidden { get; init; }

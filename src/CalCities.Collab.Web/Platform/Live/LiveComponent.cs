@@ -13,6 +13,8 @@ namespace CalCities.Collab.Live;
 /// </summary>
 public abstract class LiveComponent : ScriptComponent
 {
+    private static readonly TimeSpan PauseWhenTooFast = TimeSpan.FromSeconds(1);
+
     private readonly Dictionary<object, Subscription> subscriptions = [];
 
     /// <summary>While Follow runs, the keys of the subscriptions that it has not asked for again.</summary>
@@ -95,6 +97,22 @@ public abstract class LiveComponent : ScriptComponent
             return outcome;
         foreach (var subscription in subscriptions.Values.ToArray())
             await subscription.ShowOwnCommand(to.Stream, recorded, Gone);
+        return outcome;
+    }
+
+    /// <summary>A hundred commands from one press are more than a minute's allowance, so the rest say so and wait for it.</summary>
+    protected async Task<Outcome> ExecuteOneOfMany<TCommand, TEvent>(
+        IAggregateId<TCommand, TEvent> to, TCommand command, Action<string> say) where TCommand : class, ICommand
+    {
+        var id = new CommandId(Guid.CreateVersion7().ToString("N"));
+        Outcome outcome;
+        while ((outcome = await Execute(to, id, command)) is Outcome.Refused refused && refused.Refusal == KernelRefusals.TooFast)
+        {
+            say("Still saving. Keep this page open.");
+            StateHasChanged();
+            await Task.Delay(PauseWhenTooFast, Clock, Gone);
+        }
+
         return outcome;
     }
 

@@ -35,6 +35,18 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Hub.CaughtUp();   // the form lists divisions
     }
 
+    [Fact]
+    public async Task One_box_chooses_all_member_cities()
+    {
+        await SignIn(staff);
+        var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
+        await page.WaitForElementAsync(".boxes input", Patience);
+
+        await page.InvokeAsync(() => page.Find("fieldset > .check input").ChangeAsync(true));
+
+        await Shows(page, "fieldset + p", "This goes to 2 people.");
+    }
+
     [Fact, Everyday]
     public async Task Staff_ask_a_division_whoever_is_asked_answers_and_staff_see_it_by_division()
     {

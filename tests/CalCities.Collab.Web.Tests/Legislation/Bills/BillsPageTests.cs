@@ -45,7 +45,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
         Assert.Equal("/bills/202520260SB9002", page.Find("ul.bills a").GetAttribute("href"));
         Assert.Equal("Search bills", Text(page.Find("label[for=q]")));
         Assert.Equal("search", page.Find("input#q").GetAttribute("type"));
-        Assert.Equal("Filter and sort", Text(page.Find("details:not([open]) summary")));
+        Assert.Equal("Filter", Text(page.Find("details:not([open]) summary")));
     }
 
     [Fact]
@@ -57,14 +57,14 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
         Assert.Equal(["AB 9001"], Numbers(page));
         Assert.Equal("trees", page.Find("input#q").GetAttribute("value"));
-        Assert.Equal(["", "Assembly", "CX15", "In Committee Process", null, null, null, "number"],
+        Assert.Equal(["", "Assembly", "CX15", "In Committee Process", null, null, "number"],
             page.FindAll("select").Select(s => ((IHtmlSelectElement)s).QuerySelector("option[selected]")?.GetAttribute("value")));
     }
 
     [Theory]
-    [InlineData("followed=1", "1")]
-    [InlineData("position=any", "any")]
-    [InlineData("position=Oppose", "Oppose")]
+    [InlineData("followed=1", "Following")]
+    [InlineData("position=any", "Positions")]
+    [InlineData("position=Oppose", "Filter (1 chosen)")]
     [InlineData("priority=Hot", "Hot")]
     public async Task Bills_that_nobody_follows_or_has_judged_are_left_out_by_those_filters(string filter, string chosen)
     {
@@ -72,7 +72,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
         var page = await Open($"/bills?{filter}", "No bills");
 
-        Assert.Equal(chosen, page.Find("select:not(#session) option[selected]").GetAttribute("value"));
+        Assert.Equal(chosen, Text(page.Find("details[open] summary, .tabs [aria-current]")));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
         await Import();
         var page = await Open("/bills?sort=number&page=1", "4 bills");
 
-        Assert.Equal("Filter and sort (1 chosen)", Text(page.Find("details[open] summary")));
+        Assert.Equal("Filter (1 chosen)", Text(page.Find("details[open] summary")));
         // Found and pressed in one turn of the renderer: a live update may render between two.
         await page.InvokeAsync(() =>
         {

@@ -95,7 +95,8 @@ internal sealed class RosterFindings(IReadOnlyDictionary<string, string> answers
             asked = question with { Answer = given ?? question.Answer };
             unanswered += asked.Answer is null ? 1 : 0;
         }
-        questions[question.Key] = asked with { Lines = asked.Lines.AddRange(lines) };
+        var more = lines.Where(line => asked.Lines is not [.., var last] || last != line);
+        questions[question.Key] = asked with { Lines = asked.Lines.AddRange(more) };
         return asked.Answer?.Value;
     }
 

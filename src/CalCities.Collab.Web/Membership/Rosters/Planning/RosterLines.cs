@@ -25,6 +25,14 @@ internal sealed record RosterLine(int Line, ImmutableDictionary<string, string> 
     public bool IsVacant => RosterWords.IsVacant(this["email"])
         || (this["email"] is "" && this["member"] is "" && RosterWords.IsVacant(this["name"].Split(' ')[0]));
 
+    /// <summary>A row's cells by what their columns hold.</summary>
+    public static RosterLine Of(SheetRow row, ImmutableArray<string> kinds) => new(row.Line, (
+        from column in kinds.Index()
+        where column.Item.Length > 0
+        let cell = row.Cells.ElementAtOrDefault(column.Index) ?? ""
+        select KeyValuePair.Create(column.Item, RosterWords.IsNothing(cell) ? "" : Spreadsheet.Unguarded(cell)))
+        .ToImmutableDictionary(StringComparer.Ordinal));
+
     /// <summary>The cell is neither empty nor "none".</summary>
     public bool Gives(string column) => this[column] is not "" && !RosterWords.IsNone(this[column]);
 }
@@ -144,15 +152,10 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
 
     private RosterLine LineOf(SheetRow row)
     {
-        var fields = (from column in kinds.Index()
-                      where column.Item.Length > 0
-                      let cell = row.Cells.ElementAtOrDefault(column.Index) ?? ""
-                      select KeyValuePair.Create(column.Item, RosterWords.IsNothing(cell) ? "" : Spreadsheet.Unguarded(cell)))
-            .ToImmutableDictionary(StringComparer.Ordinal);
-        var line = new RosterLine(row.Line, fields);
+        var line = RosterLine.Of(row, kinds);
         var (email, called) = EmailAddress.Pasted(line["email"]) ?? (line["email"], "");
         var name = TypedName.Joined(line["name"], line["first"], line["last"]);
-        return new(row.Line, fields.SetItem("email", email).SetItem("name", name.Length > 0 ? name : called));
+        return new(row.Line, line.Fields.SetItem("email", email).SetItem("name", name.Length > 0 ? name : called));
     }
 
     private bool Has(string kind) => kinds.Contains(kind, StringComparer.Ordinal);

@@ -1,0 +1,11 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Positions;
+
+[Alias("position-imports.IPositionImportsGrain")]
+public interface IPositionImportsGrain : IEventSourcedGrain<PositionImportCommand, PositionImportEvent>;
+
+[GrainType(PositionImportsId.StreamType)]
+internal sealed class PositionImportsGrain(GrainLog log, TimeProvider clock)
+    : EventSourcedGrain<PositionImportDecider, PositionImports, PositionImportCommand, PositionImportEvent>(log, clock),
+        IPositionImportsGrain;

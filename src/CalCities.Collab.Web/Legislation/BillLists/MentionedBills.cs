@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Rosters.Planning;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>Finds the bills that a file or a text mentions, and asks where it would have to guess. Pure.</summary>
+internal sealed class MentionedBills
+{
+    private const string SessionKey = "session", EachBill = "each";
+
+    private readonly RosterFindings findings;
+    private readonly List<(BillMention, BillOutline)> found = [];
+    private readonly List<string> unknown = [];
+
+    public MentionedBills(ImmutableArray<BillMention> mentions, IEnumerable<BillOutline> known, RosterFindings findings)
+    {
+        this.findings = findings;
+        var byNumber = known.Select(bill => (Bill: bill, bill.Id.Number)).ToLookup(one => one.Number?.Number);
+        var all = mentions.Where(IsCalifornias).Select(mention => (Mention: mention, Meant: MeantBy(mention))).ToList();
+        var session = SessionQuestion(all);
+        foreach (var (mention, meant) in all)
+        {
+            if (InSession(mention, meant, session) is { } left && Choose(mention, left) is { } bill)
+                found.Add((mention, bill));
+        }
+
+        BillOutline[] MeantBy(BillMention mention) =>
+        [
+            .. byNumber[mention.Number].Where(one => mention.CanMean(one.Number!))
+                .OrderByDescending(one => one.Number!.Years, StringComparer.Ordinal)
+                .ThenBy(one => one.Number!.Measure != mention.LikelyMeasure).ThenBy(one => one.Number, BillNumber.Order)
+                .Select(one => one.Bill),
+        ];
+    }
+
+    public IReadOnlyList<(BillMention Mention, BillOutline Bill)> Found => found;
+    public IReadOnlyList<string> Unknown => unknown;
+
+    /// <summary>Mentions that wait for an answer.</summary>
+    public int Open { get; private set; }
+
+    public int LeftOut { get; private set; }
+    public int Federal { get; private set; }
+
+    private static string SessionOf(BillOutline bill) => bill.Id.Number!.SessionName();
+
+    /// <summary>Null unless several numbers exist in more than one session. A single one is asked about with its subjects.</summary>
+    private static RosterQuestion? SessionQuestion(List<(BillMention Mention, BillOutline[] Meant)> all)
+    {
+        var unsure = all.Where(one => one.Meant.DistinctBy(SessionOf, StringComparer.Ordinal).Skip(1).Any())
+            .DistinctBy(one => one.Mention.Written, StringComparer.Ordinal).ToList();
+        if (unsure.Count < 2)
+            return null;
+        var sessions = unsure.SelectMany(one => one.Meant).Select(bill => new RosterOption(bill.Id.Number!.Years, SessionOf(bill)));
+        return new(SessionKey, "Bill numbers start over in each session. Which session are these bills from?",
+            [.. sessions.Distinct().OrderByDescending(one => one.Value, StringComparer.Ordinal), new(EachBill, "Ask for each bill")]);
+    }
+
+    /// <summary>Those of the session that was chosen for all; null while that is open, or if the mention is left out.</summary>
+    private BillOutline[]? InSession(BillMention mention, BillOutline[] meant, RosterQuestion? session)
+    {
+        if (session is null || mention.Year is not null || meant.Length == 0)
+            return meant;
+        if (Ask(session, mention) is not { } years)
+            return null;
+        if (Array.FindAll(meant, bill => years == EachBill || bill.Id.Number!.Years == years) is { Length: > 0 } ofSession)
+            return ofSession;
+        var elsewhere = new RosterQuestion($"not in {years}", "The hub has these numbers only in another session. Take them from there?",
+            [new(RosterFindings.Out, "No, leave them out"), new("yes", "Yes")]);
+        return Ask(elsewhere, mention) is null ? null : meant;
+    }
+
+    private bool IsCalifornias(BillMention mention)
+    {
+        if (mention.IsFederal)
+        {
+            findings.Note($"{mention.Written} is left out as federal: the hub tracks California’s bills.", mention.Line);
+            Federal++;
+            return false;
+        }
+
+        if (mention.Elsewhere == "")
+            return true;
+        var text = $"Are the bills of “{BillColumns.Start(mention.Elsewhere)}” before California’s Legislature?";
+        ImmutableArray<RosterOption> options = [new(RosterFindings.Out, "No, leave them out"), new("yes", "Yes")];
+        return Ask(new($"legislature {mention.Elsewhere}", text, options), mention) is not null;
+    }
+
+    /// <summary>A number without letters is always asked about: it may be a date or a count.</summary>
+    private BillOutline? Choose(BillMention mention, BillOutline[] meant)
+    {
+        var session = mention.Year is { } year ? string.Create(CultureInfo.InvariantCulture, $" of {year}–{(year + 1) % 100:00}") : "";
+        var hasLetters = mention.Spelled is not { Measure: null };
+        if (meant.Length == 0)
+        {
+            unknown.Add($"Line {mention.Line}: {mention.Written}{session}");
+            return null;
+        }
+
+        if (meant.Length == 1 && hasLetters)
+            return meant[0];
+        var text = hasLetters
+            ? $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?"
+            : $"“{mention.Written}” has no prefix, such as AB. Which bill do you mean?";
+        var options = meant.Select(bill => new RosterOption(bill.Id.Value, BillsToAdd.Describe(bill)));
+        var answer = Ask(new($"bill {mention.Written}{session}", text, [.. options, new(RosterFindings.Out, "Leave it out")]), mention);
+        return Array.Find(meant, bill => bill.Id.Value == answer);
+    }
+
+    /// <summary>Null, and counted, if the question is open or its answer leaves the mention out.</summary>
+    private string? Ask(RosterQuestion question, BillMention mention)
+    {
+        var answer = findings.Ask(question, mention.Line);
+        Open += answer is null ? 1 : 0;
+        LeftOut += answer is RosterFindings.Out ? 1 : 0;
+        return answer is RosterFindings.Out ? null : answer;
+    }
+}

@@ -1,0 +1,71 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Desks;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using MudBlazor.Services;
+
+namespace CalCities.Collab.Positions;
+
+public sealed class PositionsDeskTests : PagesOnAHub
+{
+    private const string Said = ".selection [role=status]", Chips = "td .chip";
+
+    private MemberId staff;
+
+    protected override void Exchange(IServiceCollection services)
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        services.AddMudServices().AddSingleton<LeagueBills>();
+        services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Desk).Assembly));
+    }
+
+    protected override async Task Begin()
+    {
+        staff = await Hub.Join("staff", "Lobbyist", null, Duty.Staff);
+        foreach (var number in Enumerable.Range(1, 3))
+        {
+            await Do(Bill(number).Id, new BillCommand.Observe(SomeBills.Observed with { Number = Bill(number) }));
+            await Take(number, Position.Watch);
+        }
+
+        await SignIn(staff);
+    }
+
+    [Fact]
+    public async Task Many_bills_get_one_position_and_lose_it_again_but_what_a_colleague_changed_meanwhile_stays()
+    {
+        var desk = Render<PositionsDesk>();
+        await Shows(desk, Chips, "● Watch", "● Watch", "● Watch");
+        await Take(3, Position.Support);
+
+        await desk.InvokeAsync(() => desk.Find("th input").ChangeAsync(true));
+        await desk.InvokeAsync(() => desk.Find(".selection button").ClickAsync());
+        await Shows(desk, ".mud-dialog h2", "Position on 3 bills");
+        await desk.InvokeAsync(() => desk.Find("#set-position").ChangeAsync("Oppose"));
+        await desk.InvokeAsync(() => desk.Find("#set-note").ChangeAsync("p. 4"));
+        await desk.InvokeAsync(() => desk.Find(".mud-dialog form").SubmitAsync());
+
+        await Shows(desk, Said, "Saved the position of 2 bills.");
+        await Shows(desk, Chips, "▼ Oppose", "▼ Oppose", "▲ Support");
+        Assert.StartsWith("AB 3: Someone else changed this", Words(desk.Find(".selection .refusal")), StringComparison.Ordinal);
+
+        await Take(2, Position.Neutral);
+        await desk.InvokeAsync(() => desk.Find(".selection button:last-child").ClickAsync());
+
+        await Shows(desk, Said, "Restored the position of AB 1.");
+        await Shows(desk, Chips, "● Watch", "● Neutral", "▲ Support");
+    }
+
+    private static BillNumber Bill(int number) => SomeBills.Number with { Number = number };
+
+    private async Task Take(int number, Position position)
+    {
+        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(staff, PositionId.Of(Bill(number).Id), new($"{position}"),
+            new PositionCommand.TakeUnderPolicy(new(position, "", ""), "p. 1"), Xunit.TestContext.Current.CancellationToken));
+        await Hub.CaughtUp();
+    }
+}
