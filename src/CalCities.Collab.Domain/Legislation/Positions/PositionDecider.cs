@@ -39,6 +39,8 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
             PositionCommand.Conclude c => Conclude(state, c, BillOf(given)!),
             PositionCommand.Resume => state.Conclusion is null ? Decision<PositionEvent>.Accept() : new PositionEvent.Resumed(),
             PositionCommand.CheckFreshness => Staleness.Check(state, BillOf(given)!),
+            PositionCommand.Import c => ImportRules.Import(state, c, given, BillOf(given)!),
+            PositionCommand.UndoImport c => ImportRules.Undo(state, c, BillOf(given)!),
             PositionCommand.PassOn c => Inheritance.PassOn(state, c, BillOf(given)!),
             PositionCommand.Inherit c => Inheritance.Inherit(state, c, BillOf(given)!),
             not PositionCommand.TakeBackEntry when BillOf(given)!.AgainstOldNumber() is { } renumbered => renumbered,
@@ -205,6 +207,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
         PositionCommand.Conclude or PositionCommand.Resume or PositionCommand.CheckFreshness => PositionRights.Conclude,
         PositionCommand.AskReaffirmation or PositionCommand.Reopen => PositionRights.Reopen,
         PositionCommand.EnterDecision or PositionCommand.TakeBackEntry => PositionRights.Enter,
+        PositionCommand.Import or PositionCommand.UndoImport => PositionImportRights.Deliver,
         _ => PositionRights.Advise,
     };
 

@@ -38,9 +38,9 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
             PositionEvent.EntryTakenBack => ShowInForce(null, ""),
             PositionEvent.Inherited { Word: var word } => ShowInForce(
-                changed == view.InForce && California.Day(word.At) >= oldest ? word.Words : null,
+                changed == view.InForce && word.Import is null && California.Day(word.At) >= oldest ? word.Words : null,
                 PositionWord.Basis(word.Words, word.By?.Name)),
-            PositionEvent.WentStale e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
+            PositionEvent.WentStale { IsQuiet: false } e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
             PositionEvent.Concluded e => TellOutcome(bill, e, AreaFollowers(bill, view)),
             // That it had ended was a mistake. A bill's own notice of its end has the ending's name as its key.
             PositionEvent.Resumed =>
@@ -76,7 +76,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     /// <summary>A committee's chairs hear how the Board answered its recommendation, and if that answer is taken back.</summary>
     private static IEnumerable<NoticeAction> TellCommittees(BillId bill, PositionView view, PositionWord? answer, DateOnly oldest)
     {
-        if (answer is not { By: { Power: GroupPower.Decides } by, Origin: null })
+        if (answer is not { By: { Power: GroupPower.Decides } by, Import: null, Origin: null })
             yield break;
         var (subject, key) = (SubjectId.Of(bill.Stream), $"answer/{IdOf(answer)}");
         var isAdopted = answer.Standing == ResolutionStanding.Adopted;

@@ -75,9 +75,9 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                 batch.Touch(AnyHearing);
                 batch.TouchFound("select distinct 'bill/' || b.bill from hearing_bills b join hearings_list h on h.id = b.hearing where h.code = @key", rule.Committee);
                 break;
-            case PositionEvent.PassedOn { Copy: not null }:
-                batch.Run("delete from hearing_minded where bill = @Key and by = @League", new { recorded.Stream.Key, League });
-                batch.Touch(AnyHearing);
+            case PositionEvent.Untracked or PositionEvent.PassedOn { Copy: not null }:
+                Unmind(recorded.Stream.Key, League);
+                Unmind(recorded.Stream.Key, Letters);
                 break;
             case PositionEvent.Summarized:
                 break;
@@ -91,9 +91,14 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                 Mind(bill, recorded.Stream.Key);
                 break;
             case FollowingEvent.Unfollowed { Subject: { Type: SubjectId.Bill, Key: var bill } }:
-                batch.Run("delete from hearing_minded where bill = @bill and by = @by", new { bill, by = recorded.Stream.Key });
-                batch.Touch(AnyHearing);
+                Unmind(bill, recorded.Stream.Key);
                 break;
+        }
+
+        void Unmind(string bill, string by)
+        {
+            batch.Run("delete from hearing_minded where bill = @bill and by = @by", new { bill, by });
+            batch.Touch(AnyHearing);
         }
 
         void Mind(string bill, string by)
@@ -108,6 +113,7 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
     {
         PositionEvent.TakenUnderPolicy e => e.Words,
         PositionEvent.Inherited { Word: { Kind: WordKind.UnderPolicy } or { By.Power: GroupPower.Decides } } e => e.Word.Words,
+        PositionEvent.Imported e => e.Words,
         PositionEvent.Resolved { By.Power: GroupPower.Decides } e => e.Words,
         PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => e.Words,
         _ => null,
