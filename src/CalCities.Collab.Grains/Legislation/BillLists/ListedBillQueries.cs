@@ -13,12 +13,13 @@ public sealed class ListedBillQueries(IHubDatabase database)
     /// <summary>Parameters of one statement.</summary>
     private const int AtOnce = 500;
 
-    /// <summary>The bills of every kind and session that have one of these numbers.</summary>
+    /// <summary>The bills of every kind and session that have one of these numbers now.</summary>
     public async Task<ImmutableArray<BillOutline>> WithNumbers(IEnumerable<int> numbers, CancellationToken cancel = default)
     {
         List<BillOutline> found = [];
+        var sql = $"{Select} where {Dialect.Among(database.IsPostgres, "number", "@some")} and state <> {BillQueries.Renumbered}";
         foreach (var some in numbers.Distinct().Chunk(AtOnce))
-            found.AddRange(await Read($"{Select} where {Dialect.Among(database.IsPostgres, "number", "@some")}", new { some }, cancel));
+            found.AddRange(await Read(sql, new { some }, cancel));
         return [.. found];
     }
 

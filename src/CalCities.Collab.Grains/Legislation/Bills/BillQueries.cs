@@ -111,6 +111,8 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>The state of a measure that staff entered, until it ends.</summary>
     internal const int UnderWay = (int)BillState.UnderWay;
 
+    internal const int Renumbered = (int)BillState.Renumbered;
+
     /// <summary>A condition on a column "bill": it is of the session @years, or in the state @UnderWay.</summary>
     internal const string IsOfSession =
         "((bill >= @years and bill < @years || 'A') or bill in (select bill from bills where state = @UnderWay))";

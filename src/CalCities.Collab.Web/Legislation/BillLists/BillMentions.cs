@@ -120,10 +120,11 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             .Where((cell, column) => kinds.ElementAtOrDefault(column) == kind && !RosterWords.IsNothing(cell.Trim()))
             .Select(cell => Spreadsheet.Unguarded(PlainText.Lines(cell))).Where(cell => cell != ""));
         var (written, legislature) = (PlainText.Line(Cell("bill")), PlainText.Line(Cell("legislature")));
-        if (TypedName.Key(legislature) is "unitedstates" or "us" or "usa" or "federal"
-            || $"{legislature} {Cell("session")}".Contains("congress", StringComparison.OrdinalIgnoreCase))
-            return [new(row.Line, BillColumns.Start(written), 0, null) { IsFederal = true }];
+        var isFederal = TypedName.Key(legislature) is "unitedstates" or "us" or "usa" or "federal"
+            || $"{legislature} {Cell("session")}".Contains("congress", StringComparison.OrdinalIgnoreCase);
         var mentions = InCell(row.Line, written);
+        if (mentions.Count == 0 && isFederal)
+            mentions.Add(new(row.Line, BillColumns.Start(written), 0, null));
         if (mentions.Count == 0 && Alone(row.Line, written) is { } alone)
             mentions.Add(alone);
         if (mentions.Count == 0)
@@ -132,6 +133,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
         {
             Year = mention.Year ?? YearOf(Cell("session")),
             Elsewhere = TypedName.Words(legislature) is [] or ["california" or "ca" or "calif" or "state", ..] ? "" : legislature,
+            IsFederal = isFederal,
             Tags = Cell("tags"),
             Note = Cell("note"),
             Position = PlainText.Line(Cell("position")),
@@ -172,7 +174,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
         return mentions;
     }
 
-    /// <summary>A text that is a number without letters, or the name of a measure that staff entered, such as "Proposition 50".</summary>
+    /// <summary>A text that is a number without letters, or an unknown name with a number.</summary>
     private static BillMention? Alone(int line, string text)
     {
         if (BillSpelling.Whole(text) is { } bill)

@@ -18,7 +18,8 @@ internal sealed class MentionedBills
     {
         this.findings = findings;
         var byNumber = known.Select(bill => (Bill: bill, bill.Id.Number)).ToLookup(one => one.Number?.Number);
-        var all = mentions.Where(IsCalifornias).Select(mention => (Mention: mention, Meant: MeantBy(mention))).ToList();
+        var all = mentions.Select(mention => (Mention: mention, Meant: PreferFederal(mention, MeantBy(mention))))
+            .Where(one => IsTracked(one.Mention, one.Meant)).ToList();
         var session = SessionQuestion(all);
         foreach (var (mention, meant) in all)
         {
@@ -72,16 +73,21 @@ internal sealed class MentionedBills
         return Ask(elsewhere, mention) is null ? null : meant;
     }
 
-    private bool IsCalifornias(BillMention mention)
+    /// <summary>"H.R. 10" with its periods is the bill in Congress, if the hub has that.</summary>
+    private static BillOutline[] PreferFederal(BillMention mention, BillOutline[] meant) =>
+        Array.FindAll(meant, bill => bill.Id.Number is { Rules.IsFederal: true } number && number.Measure == mention.Spelled?.Measure)
+            is { Length: > 0 } federal ? federal : meant;
+
+    private bool IsTracked(BillMention mention, BillOutline[] meant)
     {
-        if (mention.IsFederal)
+        if (mention.IsFederal && meant.Length == 0)
         {
-            findings.Note($"{mention.Written} is left out as federal: the hub tracks California’s bills.", mention.Line);
+            findings.Note($"{mention.Written} is left out as federal: league staff haven’t entered it.", mention.Line);
             Federal++;
             return false;
         }
 
-        if (mention.Elsewhere == "")
+        if (mention.IsFederal || mention.Elsewhere == "")
             return true;
         var text = $"Are the bills of “{BillColumns.Start(mention.Elsewhere)}” before California’s Legislature?";
         ImmutableArray<RosterOption> options = [new(RosterFindings.Out, "No, leave them out"), new("yes", "Yes")];
@@ -99,11 +105,16 @@ internal sealed class MentionedBills
             return null;
         }
 
-        if (meant.Length == 1 && hasLetters)
+        var hasOtherLetters = mention is { IsFederal: false, Spelled.Measure: { } type }
+            && meant.Any(one => one.Id.Number!.Measure != type);
+        if (meant.Length == 1 && hasLetters && !hasOtherLetters)
             return meant[0];
-        var text = hasLetters
-            ? $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?"
-            : $"“{mention.Written}” has no prefix, such as AB. Which bill do you mean?";
+        var text = (hasLetters, hasOtherLetters) switch
+        {
+            (false, _) => $"“{mention.Written}” has no prefix, such as AB. Which bill do you mean?",
+            (_, true) => $"“{mention.Written}” can be an Assembly resolution (HR) or a bill in Congress (H.R.). Which do you mean?",
+            _ => $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?",
+        };
         var options = meant.Select(bill => new RosterOption(bill.Id.Value, BillsToAdd.Describe(bill)));
         var answer = Ask(new($"bill {mention.Written}{session}", text, [.. options, new(RosterFindings.Out, "Leave it out")]), mention);
         return Array.Find(meant, bill => bill.Id.Value == answer);

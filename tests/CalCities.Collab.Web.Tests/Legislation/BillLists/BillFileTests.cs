@@ -59,7 +59,7 @@ public sealed class BillFileTests
         Assert.Equal((40, "AB 673|Support|Housing, Land Use|Ask Planning; see SB 9"), (report.Bills.Length, Rows(report).First()));
         Assert.Equal(["SB 79|Support||Council voted 4-1", "SB 707|Watch||Similar to AB 259"],
             Rows(Plan(Case("city-matrix.csv"), (ListReader.ColumnsKey, "bill,,,position,,note"))));
-        Assert.Contains("Line 4: HR 10 is left out as federal: the hub tracks California’s bills.", Plan(Case("plural.csv")).Findings.Notes,
+        Assert.Contains("Line 4: HR 10 is left out as federal: league staff haven’t entered it.", Plan(Case("plural.csv")).Findings.Notes,
             StringComparer.Ordinal);
 
         byte[] Case(string name) => File.ReadAllBytes(Path.Combine(cases, "bills", name));

@@ -22,6 +22,24 @@ public sealed class MentionedBillsTests
         Assert.All(bills.Found, one => Assert.Equal(session == "each" ? "20252026" : session, one.Bill.Id.Number!.Years));
     }
 
+    [Theory]
+    [InlineData("Bill,Session\nH.R. 10,2025–26", "HR10 USHR10", "H.R. 10", 0)]
+    [InlineData("Bill,Session\nH.R. 10,2025–26", "HR10", "", 1)]
+    [InlineData("Bill,Session\nHR 10,119th Congress", "HR10 USHR10", "H.R. 10", 0)]
+    [InlineData("HR 10", "HR10 USHR10", "", 1)]
+    [InlineData("HR 10", "HR10", "HR 10", 0)]
+    [InlineData("From our lobbyist: H.R. 10 (Graves), Prop 999, Rulemaking 1, Budget item 1 and AB 6.",
+        "HR10 USHR10 PROP999 RULE1 ITEM1 AB6", "H.R. 10|Proposition 999|Rulemaking 1|Budget item 1|AB 6", 0)]
+    public void Every_kind_is_found_and_a_federal_bill_never_becomes_the_Assemblys(string text, string known, string found, int asked)
+    {
+        var findings = new RosterFindings(new Dictionary<string, string>(StringComparer.Ordinal));
+        var inHub = known.Split(' ').Select(id => new BillOutline(new($"202520260{id}"), "Roads.", ""));
+
+        var bills = new MentionedBills(new BillMentions(findings).InText(text), inHub, findings);
+
+        Assert.Equal((found, asked), (string.Join('|', bills.Found.Select(one => one.Bill.Id.Number)), findings.Open));
+    }
+
     private static IEnumerable<BillOutline> Bills(string years, int count) =>
         Enumerable.Range(1, count).Select(number => new BillOutline(new BillNumber(years, 0, "AB", number).Id, "Water.", "Lee"));
 }

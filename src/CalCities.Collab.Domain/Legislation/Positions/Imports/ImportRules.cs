@@ -13,9 +13,6 @@ public static class ImportRules
     /// <summary>The order of a bill's first print.</summary>
     private const int Introduced = 99;
 
-    public static bool NeedsBody(BillId bill, PositionView state) =>
-        state.BeforeVoters.Length > 0 || bill.Number?.Kind is MeasureKind.BallotMeasure;
-
     /// <summary>Members were told of a position that was taken in the hub, and a vote that failed there is a decision too.</summary>
     public static bool IsDecidedHere(PositionView state) => state.InForce is { Import: null }
         || state.Words.Any(word => word is { Import: null, By.Power: GroupPower.Decides, Standing: not ResolutionStanding.TakenBack });
@@ -27,7 +24,7 @@ public static class ImportRules
             return refusal;
         if (IsDecidedHere(state))
             return PositionImportRefusals.DecidedHere;
-        if (past.Body is null && NeedsBody(bill, state))
+        if (past.Body is null && PositionDecider.NeedsBoard(bill, state, past.Position))
             return PositionImportRefusals.NeedsBody;
         if (past is { Body: not null, Day: null })
             return PositionImportRefusals.NeedsDay;

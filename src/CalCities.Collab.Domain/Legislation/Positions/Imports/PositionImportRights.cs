@@ -25,7 +25,7 @@ public static class PositionImportRefusals
     public static readonly Refusal TextTooLong = new("TextTooLong",
         $"Shorten the condition, policy or source to {PositionDecider.MaxWordsLength:N0} characters.");
     public static readonly Refusal NeedsBody = new("NeedsBody",
-        "Name the Board or the General Assembly. Committees only recommend, and staff can’t decide on a ballot measure.");
+        "Name the Board or the General Assembly. Committees only recommend, and staff can’t decide on a ballot measure or proposal.");
     public static readonly Refusal NeedsDay = new("NeedsDay", "Enter the date on which the body decided.");
     public static readonly Refusal DecidedHere = new("DecidedHere",
         "An import never replaces what was decided or entered in the hub. Change it on the bill’s page.");

@@ -93,7 +93,7 @@ internal sealed class PositionChanges(PositionCells cells, RosterFindings findin
         var isSameDecider = same is not null && (line["decider"] == "" || line["decider"] == (bill.Said.InForce!.By?.Name ?? "Staff"));
         if (isSameDecider || ImportRules.IsDecidedHere(bill.Said))
             return past;
-        return cells.DeciderIn(line, ImportRules.NeedsBody(bill.Id, bill.Said)) is { } decider
+        return cells.DeciderIn(line, PositionDecider.NeedsBoard(bill.Id, bill.Said, position)) is { } decider
             ? past with { Body = decider == PositionCells.ByStaff ? null : new GroupId(decider) }
             : null;
 
