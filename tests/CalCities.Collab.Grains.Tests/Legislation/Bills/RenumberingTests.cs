@@ -2,6 +2,7 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
@@ -98,7 +99,7 @@ public abstract class RenumberingContract(string database) : IAsyncLifetime
         .Select(row => row.Thread.Value).Order(StringComparer.Ordinal));
 
     private async Task<string> LastNotice() => (await hub.Services.GetRequiredService<InboxQueries>().Of(davis, Cancel)).Rows
-        .First(row => row.Type == MeasureNotices.Renumbered).Sentence;
+        .First(row => row.Type == MeasureNotices.Renumbered).Notice.Sentence;
 
     private async Task Vote(ResolutionStanding standing)
     {

@@ -48,8 +48,9 @@ public sealed class BallotMeasureToDoTests : PagesOnAHub
             new AddItem(new(ItemKind.Action, "Local taxes", Item, null, [])), new PostAgenda(), new OpenRoll(board));
         foreach (var seat in seats)
             await Send(seat, meeting, new CheckIn(seat, seat, false));
-        await Chair(new CallToOrder(), new CallItem(1), new MakeMotion(seats[1], MotionKind.Main, Oppose) { SecondedBy = seats[2] },
-            new OpenVote(1, VoteMethod.RollCall));
+        await Chair(new CallToOrder(), new CallItem(1),
+            new MeetingCommand.MakeMotion(seats[1], MotionKind.Main, Oppose) { SecondedBy = seats[2] },
+            new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         foreach (var (place, seat) in seats.Index())
             await Send(seat, meeting, new Cast(1, seat, place < 3 ? Choice.Yes : Choice.No, 1));
         await Chair(new CloseVote(1));
