@@ -2,7 +2,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Positions;
 
-[Alias("position-imports.IPositionImportsGrain")]
+[Alias("spreadsheets.IPositionImportsGrain")]
 public interface IPositionImportsGrain : IEventSourcedGrain<PositionImportCommand, PositionImportEvent>;
 
 [GrainType(PositionImportsId.StreamType)]

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Positions;
 public sealed class PositionImportRights : IRights
 {
     public static readonly Right Import = new("any", ActorKinds.Staff, PositionImportRefusals.OnlyStaffImport,
-        "position-imports.apply", "position-imports.undo", "see position-imports")
+        "spreadsheets.apply", "spreadsheets.undo", "see position-imports")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     public static readonly Right Deliver = new("any", ActorKinds.Rule, PositionImportRefusals.OnlyByImport,

@@ -36,17 +36,16 @@ internal sealed class PositionRow(LeagueBill bill)
 /// <summary>The columns of the Positions desk and its export, which <see cref="PositionFile"/> reads back.</summary>
 internal static class PositionColumns
 {
-    public const string Subject = "Subject", Position = "Position", Priority = "Priority", Lead = "Lead", Areas = "Areas";
+    public const string Bill = "Bill", Position = "Position", Priority = "Priority", Lead = "Lead", Areas = "Areas";
 
     public static readonly ImmutableArray<DeskColumn<PositionRow>> All =
     [
-        new("Bill", row => row.Now.Number.ToString())
+        new(Bill, row => row.Now.Number.ToString())
         {
-            Link = row => $"/bills/{row.Now.Id}",
             SortBy = row => (row.Now.Number.Measure, row.Now.Number.Session, row.Now.Number.Number),
         },
         new("Session", row => row.Now.Number.SessionName()) { IsHidden = true },
-        new(Subject, row => row.Now.Bill.Subject) { Wraps = true },
+        new("Subject", row => row.Now.Bill.Subject) { IsHidden = true },
         new(Position, row => row.Position) { CanGroup = true, FilterBy = row => [row.Position, row.Review is null ? "" : "Needs review"] },
         new("Condition", row => row.InForce?.Words.Condition) { IsHidden = true },
         new("Taken by", row => row.InForce is { } word ? word.By?.Name ?? "Staff" : "") { IsHidden = true, CanGroup = true },

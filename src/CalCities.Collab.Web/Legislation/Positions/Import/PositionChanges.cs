@@ -108,7 +108,7 @@ internal sealed class PositionChanges(PositionCells cells, RosterFindings findin
         if (past.Day is null)
             findings.Note("There is no date, so the position counts from today and for the bill’s latest text.", line);
         if (BillStatus.Of(bill.Bill).HasEnded)
-            findings.Note("The bill has ended. The public pages list its position only if it is dated before that.", line);
+            findings.Note("The bill or its session has ended. Public pages leave out a position dated after a bill’s outcome.", line);
         else if (FreshnessOf.Print(ImportRules.PrintOn(day, prints), prints) != Freshness.Fresh)
             findings.Note("The bill’s text is newer than the position. Letters and alerts wait until the position is confirmed.", line);
     }
