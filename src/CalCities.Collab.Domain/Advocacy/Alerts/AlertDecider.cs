@@ -22,7 +22,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 
     public static AlertView Initial => AlertView.Nothing;
 
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<AlertEvent> Decide(AlertView state, AlertCommand command, Circumstances given)
     {

@@ -25,7 +25,7 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
 
     public static CityLetters Initial => CityLetters.Nothing;
 
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Decision<LetterEvent> Decide(CityLetters state, LetterCommand command, Circumstances given)
     {

@@ -35,7 +35,7 @@ public sealed class SampleDecider : IDecider<SampleView, SampleCommand, SampleEv
 {
     public static SampleView Initial => SampleView.Nothing;
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<SampleEvent> Decide(SampleView state, SampleCommand command, Circumstances given)
     {

@@ -15,36 +15,48 @@ public sealed class DocumentDecider : IDecider<DocumentView, DocumentCommand, Do
 
     public static DocumentView Initial { get; } = new(Latest: null);
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<DocumentEvent> Decide(DocumentView state, DocumentCommand command, Circumstances given)
     {
-        if (DocumentRights.Add.Against(Relations.Of(given.Actor)) is { } refusal)
+        var right = command is DocumentCommand.RecordVote ? DocumentRights.Vote : DocumentRights.Add;
+        if (right.Against(Relations.Of(given.Actor)) is { } refusal)
             return refusal;
         return command switch
         {
-            DocumentCommand.AddEdition c => Add(state.Latest, c.Head with { Title = PlainText.Line(c.Head.Title) }, c.Text, given),
+            DocumentCommand.AddEdition c => Add(state, c, given),
+            DocumentCommand.RecordVote c => BookRules.RecordVote(state, c),
+            DocumentCommand.SettleChange c => BookRules.Settle(state, c, given),
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 
     public static DocumentView Fold(DocumentView state, Recorded<DocumentEvent> recorded) => DocumentView.Fold(state, recorded);
 
-    private static Decision<DocumentEvent> Add(EditionHead? latest, EditionHead head, string text, Circumstances given)
+    private static Decision<DocumentEvent> Add(DocumentView state, DocumentCommand.AddEdition c, Circumstances given)
     {
+        var (latest, text, isBook) = (state.Latest, c.Text, c.Head.Shelf == Shelf.StandingPolicies);
+        var head = c.Head with { Title = PlainText.Line(c.Head.Title), IsRevision = false };
         if (!PlainText.Fits(head.Title, MaxTitleLength))
             return DocumentRefusals.BadTitle;
         if (head.Number != (latest?.Number ?? 0) + 1)
             return DocumentRefusals.NotNext;
-        if (head.Number > MaxEditions)
+        if (!isBook && !state.Book.Changes.IsEmpty)
+            return DocumentRefusals.StaysBook;
+
+        // A vote makes one edition, and its undoing another. Those don't use up staff's.
+        if (head.Number > MaxEditions + (2 * state.Book.Changes.Count))
             return DocumentRefusals.TooMany;
-        if (head.Adopted < (latest?.Adopted ?? California.Statehood) || head.Adopted > California.Day(given.Time))
+        var earliest = state.IsBook ? state.Book.Adopted : latest?.Adopted ?? California.Statehood;
+        if (head.Adopted < earliest || head.Adopted > California.Day(given.Time))
             return DocumentRefusals.BadDate;
         if (text.Length > MaxLength)
             return DocumentRefusals.TooLong;
-        var chapters = Outline.Of(text);
+        var chapters = isBook && c.HasSections ? BookOutline.Of(text) : Outline.Of(text);
         if (chapters.All(chapter => chapter.Paragraphs.IsEmpty))
             return DocumentRefusals.NoText;
+        if (isBook)
+            return BookRules.Publish(state.Book, head, chapters, c.OverridesVotes);
         return new DocumentEvent.EditionAdded(head, chapters);
     }
 }

@@ -59,8 +59,11 @@ public static partial class Outline
     }
 
     /// <summary>A text that is divided into these chapters again, for the next edition to start from.</summary>
-    public static string TextOf(IEnumerable<EditionChapter> chapters) => string.Join("\n\n", chapters.SelectMany(
-        chapter => chapter.Title.Length > 0 ? chapter.Paragraphs.Prepend($"# {chapter.Title}") : chapter.Paragraphs));
+    public static string TextOf(IEnumerable<EditionChapter> chapters) => string.Join("\n\n",
+        from chapter in chapters
+        let paragraphs = chapter.Paragraphs.Select((words, at) => chapter.HeadingAt(at) is { } title ? $"## {title}\n\n{words}" : words)
+        from block in chapter.Title.Length > 0 ? paragraphs.Prepend($"# {chapter.Title}") : paragraphs
+        select block);
 
     /// <summary>What joins a line to the one before it; null where it begins a paragraph. A space mends a line that was wrapped.</summary>
     private static string? Between(string before, string line)
@@ -100,7 +103,7 @@ public static partial class Outline
 
     private static string Bold(string title) => $"**{title}**";
 
-    private static int LevelOf(string line) => line.TrimStart('#') is [' ', ..] words ? line.Length - words.Length : 0;
+    internal static int LevelOf(string line) => line.TrimStart('#') is [' ', ..] words ? line.Length - words.Length : 0;
 
     [GeneratedRegex(@"\A(?i:Article|Chapter) ([IVXL]+|[0-9]+)([\s.:–—-]+[A-Z].{0,100}[^.])?\z",
         RegexOptions.CultureInvariant, Timeout.Infinite)]

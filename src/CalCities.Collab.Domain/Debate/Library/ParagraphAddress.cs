@@ -11,6 +11,9 @@ public sealed partial record ParagraphAddress(DocumentId Document, int Edition, 
     /// <summary>What a text cites, in its order and each once.</summary>
     public static IEnumerable<ParagraphAddress> In(string text) => Pattern().Matches(text).Select(Of).Distinct();
 
+    /// <summary>The page that always has a policy's latest wording.</summary>
+    public static string OfPolicy(DocumentId book, int policy) => FormattableString.Invariant($"/library/{book}/policy/{policy}");
+
     public static bool IsIn(string text) => Pattern().IsMatch(text);
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"/library/{Document}/{Edition}/{Number}");
@@ -22,7 +25,7 @@ public sealed partial record ParagraphAddress(DocumentId Document, int Edition, 
         int Part(int group) => int.Parse(found.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
     }
 
-    [GeneratedRegex(@"/library/([a-z0-9-]{1,120})/([0-9]{1,3})/([0-9]{1,5})\.([0-9]{1,5})(?![0-9])",
+    [GeneratedRegex(@"/library/([a-z0-9-]{1,120})/([0-9]{1,5})/([0-9]{1,5})\.([0-9]{1,5})(?![0-9])",
         RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pattern();
 }

@@ -84,5 +84,6 @@ internal static class DocketCorrections
     /// <summary>A committee's later recommendation on a bill keeps its earlier ones from coming back, for as long as it stands.</summary>
     private static bool IsReplaced(DocketView state, DocketEntry entry) => entry is { From: not null, Item.Referral: null }
         && state.Past.Concat(state.Entries).Any(later => later.Entry > entry.Entry && later is { IsWithdrawn: false, Item.Referral: null }
+            && (AgendaItem.PolicyCommitteeOf(entry.Source) ?? AgendaItem.PolicyCommitteeOf(later.Source)) is null
             && (later.From, later.Item.Bill) == (entry.From, entry.Item.Bill));
 }

@@ -16,7 +16,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Initial => DocketView.Nothing;
 
-    public static int FoldVersion => 7;
+    public static int FoldVersion => 8;
 
     public static Decision<DocketEvent> Decide(DocketView state, DocketCommand command, Circumstances given)
     {
@@ -116,6 +116,8 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
     private static bool IsOfSameCommittee(DocketEntry entry, DocketCommand.Enter c)
     {
         if (entry.Item.Referral is not null || c.Item.Referral is not null)
+            return false;
+        if ((AgendaItem.PolicyCommitteeOf(entry.Source) ?? AgendaItem.PolicyCommitteeOf(c.Source)) is not null)
             return false;
         if (entry.Item.Proposed is not null || c.Item.Proposed is not null || c.Item.Resolution is not null)
             return false;

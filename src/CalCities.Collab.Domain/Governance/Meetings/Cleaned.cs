@@ -36,6 +36,8 @@ internal static class Cleaned
     /// <summary>Words that move something: a position (a conditional one with its condition), or a text.</summary>
     public static MotionWords? Words(MotionWords? words)
     {
+        if (words?.Policy is not null)
+            return words.AsPolicy();
         if (words is not { Position: null })
             return words?.AsPosition(MeetingLimits.MaxWordsLength);
         var condition = PlainText.Line(words.Condition);

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 25;
+    public static int FoldVersion => 26;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -212,7 +212,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
         LateRecordEnded => Parts.Whole,
         ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => Parts.None,
-        Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
+        Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };

@@ -28,7 +28,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 12;
+    public static int FoldVersion => 13;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch

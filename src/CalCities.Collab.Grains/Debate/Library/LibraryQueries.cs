@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text.Json;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
@@ -20,15 +22,29 @@ public sealed record Edition(DocumentId Document, EditionHead Head, ImmutableArr
     public IEnumerable<Passage> Passages =>
         from one in Numbered
         from paragraph in one.Chapter.Paragraphs.Index()
-        select new Passage(new(Document, Head.Number, one.Number, paragraph.Index + 1), Head, one.Chapter.Title, paragraph.Item);
+        select new Passage(new(Document, Head.Number, one.Number, paragraph.Index + 1), Head, one.Chapter.Title, paragraph.Item)
+        {
+            Label = one.Chapter.LabelAt(paragraph.Index),
+        };
 }
 
 /// <summary>A paragraph's words, with where they stand.</summary>
-public sealed record Passage(ParagraphAddress Address, EditionHead Edition, string Chapter, string Words);
+public sealed record Passage(ParagraphAddress Address, EditionHead Edition, string Chapter, string Words)
+{
+    public PolicyLabel Label { get; init; } = PolicyLabel.None;
+
+    /// <summary>In a policy book, and not its preface, a committee's scope or a bare heading.</summary>
+    public bool IsPolicy => Label.Number > 0 && Address.Chapter > 0 && !Label.IsScope() && Words is not ['*', '*', .., '*', '*'];
+
+    /// <summary>"Environmental Quality · Solid Waste".</summary>
+    public string Headings => $"{Chapter} · {Label.Section}".Trim(' ', '·');
+}
 
 /// <summary>The library, from its index; anyone may read it.</summary>
 public sealed class LibraryQueries(IHubDatabase database)
 {
+    public const string Topic = "library/all";
+
     /// <summary>Editions never change, and a room cites the same one on every page. This many take 30 MB at most.</summary>
     private const int MaxKept = 50;
 
@@ -49,6 +65,18 @@ public sealed class LibraryQueries(IHubDatabase database)
     public async Task<IEnumerable<Edition>> Current() =>
         (await Task.WhenAll((await All()).Select(document => Find(document.Id, document.Latest.Number)))).OfType<Edition>();
 
+    /// <summary>The latest edition of each policy book.</summary>
+    public async Task<ImmutableArray<Edition>> Books() => [.. (await Current()).Where(one => one.Head.Shelf == Shelf.StandingPolicies)];
+
+    /// <summary>The bills on which these paragraphs were ever cited. What a reader may see of that, the position's sight says.</summary>
+    public async Task<IEnumerable<BillId>> Citing(DocumentId document, IEnumerable<ParagraphAddress> addresses)
+    {
+        var wanted = addresses.Select(address => address.ToString()).ToHashSet(StringComparer.Ordinal);
+        var rows = await database.Read(connection => connection.QueryAsync<(string Address, string Bill)>(
+            "select address, bill from library_citations where document = @id", new { id = document.Value }));
+        return rows.Where(row => wanted.Contains(row.Address)).Select(row => new BillId(row.Bill)).Distinct();
+    }
+
     public async Task<Edition?> Find(DocumentId document, int number)
     {
         if (editions.Get<Edition>((document, number)) is { } known)
@@ -64,13 +92,15 @@ public sealed class LibraryQueries(IHubDatabase database)
     public async Task<Passage?> Find(ParagraphAddress address) =>
         (await Find(address.Document, address.Edition))?.Passages.FirstOrDefault(passage => passage.Address == address);
 
-    /// <summary>The paragraphs of current editions that hold all these words.</summary>
+    /// <summary>The paragraphs of current editions that hold all these words. "Policy 12" finds that policy.</summary>
     public async Task<IEnumerable<Passage>> Search(string? typed)
     {
         if (SearchText.Words(typed) is not { Length: > 0 } words)
             return [];
-        return (await Current()).SelectMany(edition => edition.Passages)
-            .Where(passage => SearchText.Holds($"{passage.Edition.Title} {passage.Chapter} {passage.Words}", words));
+        var passages = (await Current()).SelectMany(edition => edition.Passages);
+        if (words is ["policy", var digits] && int.TryParse(digits, CultureInfo.InvariantCulture, out var number) && number > 0)
+            return passages.Where(passage => passage.Label.Number == number);
+        return passages.Where(passage => SearchText.Holds($"{passage.Edition.Title} {passage.Headings} {passage.Words}", words));
     }
 
     private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, Kinds.Json)!;

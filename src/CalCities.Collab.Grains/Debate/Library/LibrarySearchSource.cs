@@ -9,7 +9,7 @@ internal sealed class LibrarySearchSource : SearchSource<DocumentView, DocumentE
 {
     public override SearchKind Kind => SearchKind.Library;
 
-    protected override string? PartOf(DocumentEvent happened) => Whole;
+    protected override string? PartOf(DocumentEvent happened) => happened is DocumentEvent.EditionAdded ? Whole : null;
 
     protected override IEnumerable<SearchDocument> Describe(DocumentView view, Recorded<DocumentEvent> recorded)
     {
@@ -17,8 +17,8 @@ internal sealed class LibrarySearchSource : SearchSource<DocumentView, DocumentE
         yield return new($"/library/{id}", head.Title, "", head.Adopted, [SearchPassage.Heading()]);
         foreach (var passage in new Edition(id, head, chapters).Passages)
         {
-            yield return new(passage.Address.ToString(), $"{head.Title} {passage.Address.Number}", passage.Chapter, head.Adopted,
-                [new(SearchField.Text, PostWords.Plain(passage.Words), $"{head.Title} {passage.Chapter}")]);
+            yield return new(passage.Address.ToString(), $"{head.Title} {passage.Address.Number}", passage.Headings, head.Adopted,
+                [new(SearchField.Text, PostWords.Plain(passage.Words), $"{head.Title} {passage.Headings}")]);
         }
     }
 }

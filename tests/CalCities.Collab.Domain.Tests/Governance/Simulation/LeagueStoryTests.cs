@@ -18,4 +18,13 @@ public sealed class LeagueStoryTests
 
         Assert.True(failures.Length == 0, failures);
     }
+
+    [Fact]
+    public void After_every_step_the_policy_book_and_the_Boards_agendas_follow_the_votes_that_stand()
+    {
+        var failures = Stories.Failures(Enumerable.Range(0, Effort.Of(everyday: 10, gate: 30, full: 2_000)),
+            (league, _) => PolicyChecks.Of(league).Concat(BusinessChecks.Of(league)), onPolicies: true);
+
+        Assert.True(failures.Length == 0, failures);
+    }
 }

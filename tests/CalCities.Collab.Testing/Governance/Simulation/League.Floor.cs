@@ -93,6 +93,8 @@ public sealed partial class League
             return new(null, "", which % 4 == 3 ? "Adopt the consent calendar, except its first item" : "Adopt the consent calendar");
         if (Up.Text.Resolution is { } resolution)
             return resolution.Words(Room.Plan!.Group, which % 5 == 4 ? Verdict.Disapprove : Verdict.Approve, resolution.Carried);
+        if (Up.Text.Recommends is { Policy: not null } recommended)
+            return Floor.Top is null ? recommended : PolicyWords(which);
         return WordsOn(Room.Plan!.Group, which);
     }
 

@@ -27,6 +27,8 @@ public sealed partial class League
         var seated = LateRecordRules.SeatsOf(View(meeting.Meeting).State, (GroupFact)Hub.FactOf(body.Stream)!).Select(seat => seat.Holder);
         var ayes = Mayors.Intersect(seated).Index().ToDictionary(one => one.Item, one => one.Index < Ayes[how % Ayes.Length]);
         var words = item.Text.Resolution is { } text ? text.Words(body, Verdict.Approve, text.Carried) : WordsOn(body, how);
+        if (item.Text.Recommends is { Policy: not null } recommended)
+            words = recommended;
         var ballots = ayes.Select(one => new LateBallot(one.Key, one.Value ? SeatVote.Yes : SeatVote.No));
         var vote = new LateVote(held, words, Mayors[1], Mayors[2], [.. ballots], "");
 

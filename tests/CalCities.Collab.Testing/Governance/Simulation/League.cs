@@ -94,6 +94,7 @@ public sealed partial class League
         {
             Deed.Schedule => () => Schedule(body, days: 5 + which),
             Deed.WriteItem => () => WriteItem(Coming(body, which), which, how),
+            Deed.WritePolicy => () => WritePolicy(Coming(body, which), which, how),
             Deed.Post => () => Keep(Coming(body, which), new MeetingCommand.PostAgenda(), "posts the agenda"),
             Deed.Cancel => () => Keep(Coming(body, which), new MeetingCommand.Cancel("Storm"), "cancels it"),
             Deed.Table => () => Table(body, which, how),

@@ -4,6 +4,7 @@ using CalCities.Collab.Dockets;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
@@ -73,6 +74,7 @@ public sealed class SimulatedHub(Func<StreamId, Fact?> outside)
         GroupCommand => new Aggregate<GroupDecider, Body, GroupCommand, GroupEvent>(),
         MeetingCommand => new Aggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>(),
         DocketCommand => new Aggregate<DocketDecider, DocketView, DocketCommand, DocketEvent>(),
+        DocumentCommand => new Aggregate<DocumentDecider, DocumentView, DocumentCommand, DocumentEvent>(),
         PositionCommand => new Aggregate<PositionDecider, PositionView, PositionCommand, PositionEvent>(),
         ConferenceCommand => new Aggregate<ConferenceDecider, Conference, ConferenceCommand, ConferenceEvent>(),
         ReferralCommand => new Aggregate<ReferralDecider, ReferralView, ReferralCommand, ReferralEvent>(),

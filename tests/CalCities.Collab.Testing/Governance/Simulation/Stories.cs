@@ -7,6 +7,7 @@ public enum Deed
 {
     Schedule, WriteItem, Post, Cancel, Table, Remove, ReviseAgenda, ChangeRoster, SendMotion, SubmitResolution, WithdrawResolution,
     SendView, Decide, Move, Amend, Refer, Postpone, Reconsider, Void, Correct, HearPublic, MoveOn, Adjourn, EnterFromPaper, Publish,
+    WritePolicy,
 }
 
 /// <summary>Body is a place in <see cref="League.Bodies"/>. Which and How choose among whatever is possible at that moment.</summary>
@@ -20,22 +21,24 @@ public static class Stories
 {
     private const int Length = 30;
 
-    /// <summary>Every deed once, and the usual ones more often.</summary>
+    /// <summary>Every deed on bills once, and the usual ones more often.</summary>
     private static readonly ImmutableArray<Deed> Deeds =
     [
-        .. Enum.GetValues<Deed>(), Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.WriteItem, Deed.WriteItem,
+        .. Enum.GetValues<Deed>().Except([Deed.WritePolicy]),
+        Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.WriteItem, Deed.WriteItem,
         Deed.Reconsider, Deed.Correct, Deed.Amend, Deed.Postpone, Deed.Post,
     ];
 
     /// <summary>Empty if no story has a fault.</summary>
-    public static string Failures(IEnumerable<int> seeds, Check check)
+    public static string Failures(IEnumerable<int> seeds, Check check, bool onPolicies = false)
     {
+        Func<int, ImmutableList<Step>> of = onPolicies ? OnPolicies : Of;
         Dictionary<string, string> found = new(StringComparer.Ordinal);
-        foreach (var (seed, seen) in seeds.AsParallel().AsOrdered().Select(seed => (seed, Play(Of(seed), check, until: null).Faults)))
+        foreach (var (seed, seen) in seeds.AsParallel().AsOrdered().Select(seed => (seed, Play(of(seed), check, until: null).Faults)))
         {
             foreach (var kind in seen.Select(fault => fault.Kind).Where(kind => !found.ContainsKey(kind)))
             {
-                var (faults, story) = Play(Shortest(Of(seed), check, kind), check, kind);
+                var (faults, story) = Play(Shortest(of(seed), check, kind), check, kind);
                 var detail = faults.First(fault => fault.Kind == kind).Detail;
                 found[kind] = FormattableString.Invariant($"{kind} (seed {seed}): {detail}\n  {string.Join("\n  ", story)}");
             }
@@ -60,6 +63,15 @@ public static class Stories
 
         return steps.ToImmutable();
     }
+
+    /// <summary>A committee and the Board take turns, and each turn begins with changes to the policy book on the agenda.</summary>
+    private static ImmutableList<Step> OnPolicies(int seed) =>
+    [
+        .. from turn in Of(seed).Chunk(Length / 4).Index()
+           from step in turn.Item.Take(2).Select(first => first with { Deed = Deed.WritePolicy }).Concat(turn.Item)
+           let isOther = step.Deed is Deed.WriteItem or Deed.SendMotion or Deed.SubmitResolution or Deed.SendView or Deed.Publish
+           select step with { Body = turn.Index % 2, Deed = isOther ? Deed.Decide : step.Deed },
+    ];
 
     private static ImmutableList<Step> Shortest(ImmutableList<Step> steps, Check check, string kind)
     {

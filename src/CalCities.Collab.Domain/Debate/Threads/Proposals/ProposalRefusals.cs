@@ -18,6 +18,9 @@ public static class ProposalRefusals
         new("OnlyTheChairSends", "Only the chair or vice chair can send a motion to the agenda, take it off or approve its brief.");
 
     public static readonly Refusal NoMotionsHere = new("NoMotionsHere", "This group doesn’t vote on motions. Write a post instead.");
+    public static readonly Refusal NoPolicyHere = new("NoPolicyHere",
+        "Propose a change to the policy book in a discussion without a bill, in a policy committee or the Board.");
+
     public static readonly Refusal NoPositionHere =
         new("NoPositionHere", "Only a policy committee or the Board takes a position, and only on a bill. Write out the motion instead.");
     public static readonly Refusal BadWording = new("BadWording",

@@ -109,8 +109,8 @@ internal static class ProposalRules
     /// <summary>The words as a meeting takes them: a position with its conditions, or a text alone. Null if they are neither.</summary>
     public static MotionWords? Cleaned(MotionWords? words)
     {
-        if (words is null)
-            return null;
+        if (words is not { Policy: null })
+            return words?.AsPolicy();
         var clean = new MotionWords(words.Position, PlainText.Line(words.Condition), PlainText.Line(words.Text));
         if (clean.Position is not null)
             return clean.AsPosition(Proposal.MaxLength);
@@ -120,7 +120,10 @@ internal static class ProposalRules
     /// <summary>What the group's meeting would refuse is refused here, before anyone builds on it.</summary>
     public static Refusal? OutOfOrder(ThreadBook book, MotionWords words, Circumstances given)
     {
-        var takesPositions = book.About.Bill is not null && GroupOf(book, given) is { Power: GroupPower.Recommends or GroupPower.Decides };
+        var makesPolicy = GroupOf(book, given) is { Power: GroupPower.Recommends or GroupPower.Decides };
+        if (words.Policy is not null && (book.About.Bill is not null || !makesPolicy))
+            return ProposalRefusals.NoPolicyHere;
+        var takesPositions = book.About.Bill is not null && makesPolicy;
         return words.Position is null || takesPositions ? null : ProposalRefusals.NoPositionHere;
     }
 

@@ -11,8 +11,10 @@ internal static class WordingMerge
         // Conditions that were written for one position mean something else under another.
         if (one.Position != before.Position && other.Position != one.Position)
             return null;
+        if (one.Policy != other.Policy && one != before)
+            return null;
         var (condition, text) = (Of(before.Condition, one.Condition, other.Condition), Of(before.Text, one.Text, other.Text));
-        return condition is null || text is null ? null : ProposalRules.Cleaned(new MotionWords(other.Position, condition, text));
+        return condition is null || text is null ? null : ProposalRules.Cleaned(other with { Condition = condition, Text = text });
     }
 
     private static string? Of(string before, string one, string other)

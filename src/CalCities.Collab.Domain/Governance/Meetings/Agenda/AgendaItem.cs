@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -53,6 +54,9 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     /// <inheritdoc cref="Proposed" />
     public ImmutableArray<DebatedMotion> Motions() => Proposed ?? [];
 
+    /// <summary>A change to the policy book is recommended or proposed under it.</summary>
+    public bool ProposesPolicy() => Recommends?.Policy is not null || Motions().Any(motion => motion.Words.Policy is not null);
+
     /// <summary>Staff reports first, and otherwise in the order in which they were uploaded.</summary>
     public ImmutableArray<ItemFile> AllFiles() => Files ?? [];
 
@@ -101,7 +105,7 @@ public sealed record Attachment(string Name, string Address);
 [GenerateSerializer, Immutable, Alias("meetings.agenda-item")]
 public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
 {
-    private const string CarriedPrefix = "carried:";
+    private const string CarriedPrefix = "carried:", PolicyPrefix = "policy:";
 
     /// <summary>What brought it here by the body's docket; null for what someone wrote, and left away in the log.</summary>
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -114,6 +118,14 @@ public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
     /// <summary>The minutes that it names were approved already when it was written.</summary>
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AmendsMinutes { get; init; }
+
+    /// <summary>What the Board's docket knows a committee's change to the policy book by.</summary>
+    public static string PolicySource(GroupId committee, MeetingId meeting, int motion, int item) =>
+        FormattableString.Invariant($"{PolicyPrefix}{committee}:{meeting}:{motion}:{item}");
+
+    /// <summary>The committee of a <see cref="PolicySource"/>; null for any other source.</summary>
+    public static GroupId? PolicyCommitteeOf(string? source) =>
+        source?.StartsWith(PolicyPrefix, StringComparison.Ordinal) == true ? new GroupId(source.Split(':')[1]) : null;
 
     /// <summary>Someone wrote it on an agenda, so what it recommends is staff's advice.</summary>
     public bool IsWrittenByStaff() => Source?.StartsWith(CarriedPrefix, StringComparison.Ordinal) != false;

@@ -39,6 +39,8 @@ internal static class AgendaRules
         // The title says whose recommendation it is, so it must not pass other words off as theirs.
         if (was.Text is { Print: not null, Recommends.Position: { } theirs } && !recommendsTheSame && title == was.Text.Title)
             title += $" (“{MotionText.Of(theirs)}”), changed for this agenda";
+        if (was.Text.Recommends?.Policy is not null && !was.IsWrittenByStaff() && !recommendsTheSame && title == was.Text.Title)
+            title += ", changed for this agenda";
         var text = now.Text with
         {
             Title = title,
@@ -152,6 +154,8 @@ internal static class AgendaRules
             return MeetingRefusals.NoSuchBill;
         if (item.Recommends is { } words && Cleaned.Words(words) is null)
             return MeetingRefusals.BadWords;
+        if (item.Recommends?.Policy is not null && !PolicyMotionRules.Allows(item))
+            return PolicyMotionRules.NotHere;
         if (papers.Length > MeetingLimits.MaxAttachments)
             return MeetingRefusals.BadAttachment;
         if (papers.Any(paper => Cleaned.Name(paper.Name) is null || !Cleaned.IsLink(paper.Address)))

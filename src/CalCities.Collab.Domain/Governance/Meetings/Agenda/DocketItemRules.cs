@@ -89,16 +89,17 @@ internal static class DocketItemRules
         var session = (meeting as Meeting.Sitting)?.Session;
         if (there.Text.Resolution is not null)
             return ReviseResolution(session, there, to);
+        var isCommittees = there.Text is { Print: not null } or { Recommends.Policy: not null };
         if (session is not null && IsDealtWith(session, there.Item))
         {
-            var isChanged = (there.Text.Print is not null && to.Recommends != there.Text.Recommends) || to.Referral != there.Text.Referral;
+            var isChanged = (isCommittees && to.Recommends != there.Text.Recommends) || to.Referral != there.Text.Referral;
             if (!isChanged)
                 return Decision<MeetingEvent>.Accept();
             return FactRules.NoteChangedSource(meeting, new(there.Source!, Bill: null, there.Text.Title));
         }
 
         // Nobody has been given this agenda yet, or has worked on the item, so a withdrawn recommendation needs no notice on it.
-        var isUntouched = there.Text is { Print: not null, Files: null, Proposed: null, Description: null, Attachments.IsEmpty: true };
+        var isUntouched = isCommittees && there.Text is { Files: null, Proposed: null, Description: null, Attachments.IsEmpty: true };
         if (meeting is Meeting.Planned { Plan.Revision: 0 } && isUntouched && to.Recommends is null)
             return new MeetingEvent.ItemRemoved(there.Item);
         var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print, Referral = to.Referral };

@@ -20,6 +20,8 @@ internal static class MotionRules
         if (c.Words.Position is not null && !Parliamentarian.TakesPositions(session))
             return MeetingRefusals.TakesNoPositions;
 
+        if (c.Words.Policy is not null && !PolicyMotionRules.Allows(session, ItemUp(turn), c.Kind))
+            return PolicyMotionRules.NotHere;
         var movesCalendar = c.Kind == MotionKind.Main && turn.Business.IsOnCalendar;
         ImmutableArray<int> covers = movesCalendar ? [.. turn.Plan.OnCalendar(session).Select(item => item.Item)] : [];
         if (movesCalendar && covers.IsEmpty)
@@ -101,6 +103,8 @@ internal static class MotionRules
             return Decision<MeetingEvent>.Accept();
         if (words.Position is not null && !Parliamentarian.TakesPositions(turn.Session))
             return MeetingRefusals.TakesNoPositions;
+        if (words.Policy is not null && !PolicyMotionRules.Allows(turn.Session, ItemUp(turn), motion.Kind))
+            return PolicyMotionRules.NotHere;
         if (ApprovesOtherMinutes(turn, motion.Kind, words))
             return MeetingRefusals.NotTheseMinutes;
         if (words.HasConditionOf(motion.Words))

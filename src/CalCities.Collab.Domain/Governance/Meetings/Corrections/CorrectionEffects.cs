@@ -19,6 +19,7 @@ internal static class CorrectionEffects
             .. Positions(before, after),
             .. Advice.Changed(plan, was, now),
             .. ResolutionsOf(before, after),
+            .. PolicyMotionRules.Changed(plan, was, now),
             .. MinutesRules.Changed(AdoptedMinutes(before), AdoptedMinutes(after)),
             .. wasSent.ExceptBy(isSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal)
                 .Select(sent => new ItemRecalled(sent.Vote, sent.Item, sent.To, sent.Group)),

@@ -81,6 +81,8 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
             return MeetingRefusals.BadWords;
         if (words.Position is not null && (item is null || !Parliamentarian.TakesPositions(Session)))
             return MeetingRefusals.TakesNoPositions;
+        if (words.Policy is not null && !PolicyMotionRules.Allows(before, item, kind))
+            return PolicyMotionRules.NotHere;
         if (words.Approves is null ? words.AsCorrected : words.Approves != item?.Recommends?.Approves)
             return MeetingRefusals.NotTheseMinutes;
         if (words == was)

@@ -22,7 +22,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
     {
         ItemAdded or ItemChanged or ItemMoved or ItemRemoved or StageOpened or WindowRanOn or ReminderSet => [],
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => [],
-        Resolved or AdviceChanged or ResolutionDecided or ItemReturned or ItemDeferred => [],
+        Resolved or AdviceChanged or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred => [],
         AskedToSpeak or TakenOffList or SpeakerSkipped or TimeExtended or SpeechEnded => [],
 
         Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),

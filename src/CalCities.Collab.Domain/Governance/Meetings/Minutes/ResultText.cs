@@ -58,6 +58,10 @@ public class ResultText
             return $"{it} does not approve the minutes.";
         if (item?.Resolution is not null && motion.Words.Resolution is null)
             return $"{it} does not decide the resolution.";
+        if (motion.Words.Policy is not null)
+            return session.Power == GroupPower.Recommends ? $"{it} is a recommendation to the Board." : "";
+        if (item?.ProposesPolicy() == true)
+            return $"{it} makes no change to the policy book.";
         var couldTakeOne = item?.Bill is not null && Parliamentarian.TakesPositions(session);
         return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
     }

@@ -177,6 +177,7 @@ internal static class VoteRules
         return Resolutions.Changed(turn.Plan, before, after, ended[0])
             .Concat(Advice.Changed(turn.Plan, before, after))
             .Concat(ResolutionMotionRules.Changed(turn.Plan, before, after))
+            .Concat(PolicyMotionRules.Changed(turn.Plan, before, after))
             .Concat(MinutesRules.Changed(turn.Plan, before, after))
             .Concat(ended.SelectMany(vote => ReferralRules.Changed(turn.Plan, votes.ResultOf(vote)!, turn.OfficersByline)));
     }

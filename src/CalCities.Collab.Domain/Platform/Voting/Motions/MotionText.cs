@@ -29,6 +29,7 @@ public static class MotionText
         { Position: { } position, Condition: "" } => Joined(Of(position), words.Text),
         { Position: { } position } => Joined($"{Of(position)}: {words.Condition}", words.Text),
         { Resolution.Changes: { IsEmpty: false } changes } => $"{words.Text}, amended {AmendmentWords.Of(changes.Lines)}",
+        { Policy: { } change } => change.InWords(words.Text),
         _ => words.Text,
     };
 

@@ -19,6 +19,10 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ResolutionMotion? Resolution { get; init; }
 
+    /// <summary>What they do to the policy book; null for everything else. <see cref="Text"/> is then the policy's new wording.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PolicyChange? Policy { get; init; }
+
     /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
     public string InWords() => MotionText.Of(this);
 
@@ -29,6 +33,10 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     public bool HasConditionOf(MotionWords replaced) =>
         Position is not (null or Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended)
         && Position != replaced.Position && Condition.Length > 0 && Condition == replaced.Condition;
+
+    /// <summary>The words as a change to the policy book, cleaned; null if that is incomplete, or they do something else too.</summary>
+    public MotionWords? AsPolicy() =>
+        this is { Position: null, Condition: null or "", Approves: null, Resolution: null } ? Policy?.Worded(Text) : null;
 
     /// <summary>For a form that changes these words: their condition goes with their position, and comes back with it.</summary>
     public string ConditionFor(Position? chosen, string typed)
@@ -46,7 +54,7 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     {
         if (Position is not { } position || !Enum.IsDefined(position) || (position == Meetings.Position.PendingReview && !mayPend))
             return null;
-        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text), Resolution = null };
+        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text), Resolution = null, Policy = null };
         var isConditional = position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended;
         if (isConditional && PlainText.IsBlank(clean.Condition))
             return null;

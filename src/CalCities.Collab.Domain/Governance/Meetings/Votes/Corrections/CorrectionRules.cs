@@ -31,8 +31,9 @@ internal static class CorrectionRules
             return EntryRefusals.VoidsOtherwise;
 
         var corrected = new MeetingEvent.BallotCorrected(c.Vote, c.Seat, was, c.Choice, reason, recount.Why, recount.Apart, turn.Byline);
+        var recounted = session with { Votes = session.Votes.WithResult(done with { Why = recount.Why, Apart = recount.Apart }) };
         if (recount.Voids.IsEmpty)
-            return corrected;
+            return Decision<MeetingEvent>.Accept([corrected, .. PolicyMotionRules.Changed(turn.Plan, session, recounted)]);
         if (session.Vote is not null)
             return EntryRefusals.VoteUnderWay;
         // Voiding comes first, because it takes back what the announced result did.

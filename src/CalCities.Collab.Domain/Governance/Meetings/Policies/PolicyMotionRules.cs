@@ -1,0 +1,68 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingEvent
+{
+    /// <summary>News for the policy book or the Board's docket: a motion on a policy was adopted, or that no longer stands.</summary>
+    /// <param name="Item">The item of a consent calendar; 0 for a motion of its own.</param>
+    /// <param name="Count">Such as "27–8"; empty where nothing was counted.</param>
+    /// <param name="From">The committee whose recommendation was before the body, if any.</param>
+    [GenerateSerializer, Immutable, Alias("meetings.policy-decided.v1")]
+    public sealed record PolicyDecided(int Motion, int Item, GroupId Group, string GroupName, GroupPower Power, MotionWords Words,
+        string Count, DateTimeOffset At, GroupId? From, bool Stands) : MeetingEvent
+    {
+        /// <summary>The same words stood before. Only a detail, such as the count or the date, was corrected.</summary>
+        [Id(10)]
+        public bool IsRestated { get; init; }
+    }
+}
+
+/// <summary>Motions that add, amend or repeal a policy, and what their votes mean outside the meeting.</summary>
+public static class PolicyMotionRules
+{
+    public static readonly Refusal NotHere = new("NoPolicyOnThisItem",
+        "A change to the policy book is moved in a policy committee or the Board, on an item without a bill, minutes or a resolution.");
+
+    public static bool Allows(Session session, ItemText? item, MotionKind kind)
+    {
+        if (!Allows(item) || !Parliamentarian.TakesPositions(session) || session.Business.IsOnCalendar)
+            return false;
+        var amended = session.Business.Motions.LastOrDefault(motion => motion.Kind != MotionKind.Amend);
+        return (kind == MotionKind.Amend ? amended?.Kind : kind) is MotionKind.Main or MotionKind.Substitute;
+    }
+
+    internal static bool Allows(ItemText? item) => item is { Bill: null, Resolution: null } && item.Recommends?.Approves is null;
+
+    internal static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after)
+    {
+        var (stood, stands) = (Adopted(plan, before), Adopted(plan, after));
+        return
+        [
+            .. from was in stood where !stands.Exists(now => IsSameMotion(was, now)) select was with { Stands = false },
+            .. from now in stands.Except(stood)
+               select now with { IsRestated = stood.Exists(was => IsSameMotion(was, now) && was.Words == now.Words) },
+        ];
+    }
+
+    private static bool IsSameMotion(MeetingEvent.PolicyDecided one, MeetingEvent.PolicyDecided other) =>
+        (one.Motion, one.Item, one.Words.Policy!.Book) == (other.Motion, other.Item, other.Words.Policy!.Book);
+
+    /// <summary>A motion that covers several items is still one change, but each item of a consent calendar is its own.</summary>
+    private static List<MeetingEvent.PolicyDecided> Adopted(MeetingPlan plan, Session session) =>
+    [
+        .. from done in session.Results
+           where done.Stands && Parliamentarian.TakesPositions(session) && Decisions.Decides(session, done)
+           let isCalendar = !done.Motion.Covers.IsEmpty
+           from number in isCalendar ? done.Motion.Covers : done.Motion.Items.Take(1)
+           let item = plan.Subject(number)
+           let words = isCalendar ? item?.Text.Recommends : done.Motion.Words
+           where words?.Policy is not null && done.OutcomeOn(number) == VoteOutcome.Adopted
+           let why = done.Apart.FirstOrDefault(apart => apart.Item == number)?.Why ?? done.Why!
+           select new MeetingEvent.PolicyDecided(done.Motion.Motion, isCalendar ? number : 0, plan.Group, plan.GroupName, session.Power,
+               words!, why.IsCounted ? FormattableString.Invariant($"{why.Count.Yes}–{why.Count.No}") : "",
+               done.Vote.TakenOnPaper ?? done.Vote.Opened, AgendaItem.PolicyCommitteeOf(item?.Source), Stands: true),
+    ];
+}
