@@ -12,6 +12,6 @@ internal sealed class LibraryPageRights : IRights
         new("any", Relations.Anyone, WebRefusals.NotFound,
             "page /library", "page /library/{Id}", "page /library/{Id}/{EditionNumber}",
             "page /library/{Id}/{EditionNumber}/{Paragraph}"),
-        new("any", PublicPages.Editors, PublicPages.OnlyStaff, "page /admin/library"),
+        new("any", PublicPages.Editors, PublicPages.OnlyStaff, "page /admin/library", "page /admin/library/changes"),
     ];
 }

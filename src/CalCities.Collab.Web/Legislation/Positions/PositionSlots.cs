@@ -1,4 +1,6 @@
+using CalCities.Collab.Bills;
 using CalCities.Collab.Contributions;
+using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Positions;
 
@@ -6,4 +8,7 @@ namespace CalCities.Collab.Positions;
 public static class PositionSlots
 {
     public sealed record BelowNote(string Note) : ISlot;
+
+    /// <summary>Below the field that names a position's policy. Append adds a citation to that note.</summary>
+    public sealed record FindPolicy(BillId Bill, string Note, EventCallback<string> Append) : ISlot;
 }

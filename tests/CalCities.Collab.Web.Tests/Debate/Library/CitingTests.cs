@@ -1,5 +1,6 @@
 using Bunit;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 
@@ -29,5 +30,22 @@ public sealed class CitingTests : PagesOnAHub
 
         var cited = Render<Cited>(given => given.Add(one => one.In, $"{chosen}, /library/policy/1/1.1, /library/policy/1/1.2"));
         await Shows(cited, "p", "Hear neighbors.", "Notify neighbors.", "The library has no paragraph at /library/policy/1/1.2.");
+    }
+
+    [Fact]
+    public async Task A_motion_on_outdated_wording_gets_a_warning_and_can_be_brought_up_to_date_with_its_text_kept()
+    {
+        var (draft, text) = (new PolicyDraft(), "Fund bridges.");
+        draft.Fill(new(new("policy"), PolicyAction.Amend, 2, "", "", "Fund streets."));
+        await Shows(Render<PolicyWarning>(given => given.Add(one => one.Words, draft.WordsWith(text)!)), "p",
+            "Policy 2 has changed, and now reads “Fund roads.” "
+            + "If the motion is adopted as written, the book won’t change until league staff review it.");
+
+        var fields = Render<PolicyFields>(given => given.Add(one => one.Id, "policy").Add(one => one.Draft, draft)
+            .Add(one => one.OnChosen, change => text = change(text)));
+        await Shows(fields, ".stale button", "Compare with the current policy");
+        await fields.InvokeAsync(() => fields.Find(".stale button").ClickAsync());
+
+        Assert.Equal(("Fund roads.", "Fund bridges."), (draft.Change!.Was, text));
     }
 }

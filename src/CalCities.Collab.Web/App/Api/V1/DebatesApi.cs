@@ -76,7 +76,8 @@ internal static class DebatesApi
         one.Number, one.Author.Value, one.By.DisplayName, one.Version, Shown(one.Words), one.Reason, one.State.ToString(),
         one.State != SuggestionState.Accepted && proposal.With(one) is not null);
 
-    private static ProposedWordsAnswer Shown(MotionWords words) => new(words.Position?.ToString(), words.Condition, words.Text);
+    private static ProposedWordsAnswer Shown(MotionWords words) =>
+        new(words.Position?.ToString(), words.Condition, words.Policy is null ? words.Text : words.InWords());
 
     private static StrawPollAnswer Shown(StrawPoll one) => new(
         one.Poll.Number, one.Asker.Value, one.By.DisplayName, one.Poll.Words, one.Poll.Kind.ToString(), one.Poll.IsOpen is true,

@@ -16,6 +16,9 @@ public sealed record Drafting(Debater Debater, ThreadId Thread, ThreadHead Head,
 
     public required ImmutableArray<AnswerRequest> Requests { get; init; }
 
+    /// <summary>The thread has no bill, and its group recommends or decides.</summary>
+    public bool MakesPolicy { get; init; }
+
     public MemberId Me => Debater.Viewer.Member;
 
     public bool MayPropose => IsOpen && May(ThreadRights.Propose);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 
@@ -29,15 +30,20 @@ public sealed class WordingDraft
 
     public Position? Position => Enum.TryParse<Position>(Effect, out var position) ? position : null;
 
-    public MotionWords Words => new(Position, PlainText.Line(Condition), PlainText.Line(Text));
+    public PolicyDraft Policy { get; } = new();
+
+    public MotionWords Words => Policy.WordsWith(Text) ?? new(Position, PlainText.Line(Condition), PlainText.Line(Text));
 
     /// <summary>The person has written something that filling it in again would lose.</summary>
-    public bool IsTyped => (Words.Condition, Words.Text) != (filledIn.Condition, filledIn.Text);
+    public bool IsTyped => (Words.Condition, Words.Text, Words.Policy) != (filledIn.Condition, filledIn.Text, filledIn.Policy);
 
     public bool NeedsConditions => Position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended;
 
-    public void Fill(MotionWords words) =>
+    public void Fill(MotionWords words)
+    {
         (filledIn, Effect, Condition, Text) = (words, words.Position?.ToString() ?? WordsOnly, words.Condition, words.Text);
+        Policy.Fill(words.Policy);
+    }
 
     /// <summary>Starts from a post's words and stance. False if only their beginning fits.</summary>
     public bool Fill(PostView post, bool takesPositions)
@@ -67,6 +73,8 @@ public sealed class WordingDraft
 
     private (string Sentence, string Field)? Fault(bool takesPositions)
     {
+        if (Policy.Action is not null)
+            return Policy.Fault(Text) is var (sentence, isAboutText) ? (sentence, isAboutText ? "wording" : "policy") : null;
         var words = Words;
         if (takesPositions && Effect.Length == 0)
             return ("Choose the position that this motion takes, or “Words only”.", "position");

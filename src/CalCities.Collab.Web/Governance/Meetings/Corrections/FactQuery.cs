@@ -63,6 +63,8 @@ public sealed class FactQuery(MeetingView view, Func<string, string> asked)
         var was = view.State.Journal.At(step) is { } found ? Facts.WordsOf(found.Event) : null;
         if (was?.Resolution is { } moved)
             return was with { Resolution = moved with { Verdict = Named<Verdict>("verdict") ?? moved.Verdict } };
+        if (was?.Policy is { } change && asked("book") != "no")
+            return was with { Text = change.Action == PolicyAction.Repeal ? "" : asked("words") };
         var approves = asked("approves") == "" ? null : was?.Approves ?? MinutesUnder(step);
         return new(Named<Position>("position"), asked("condition"), asked("words"))
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Voting;
 
@@ -34,6 +35,8 @@ public sealed class MotionDraft
     public string Condition { get; set; } = "";
 
     public string Text { get; set; } = "";
+
+    public PolicyDraft Policy { get; } = new();
 
     /// <summary>The motion that it amends, as the writer saw it; null for a new motion.</summary>
     public StatedMotion? Amends { get; private set; }
@@ -80,6 +83,7 @@ public sealed class MotionDraft
     public void StartFrom(StatedMotion motion)
     {
         (Amends, Effect, Condition, Text) = (motion, EffectOf(motion.Words), motion.Words.Condition, motion.Words.Text);
+        Policy.Fill(motion.Words.Policy);
         edits.Clear();
     }
 
@@ -123,6 +127,8 @@ public sealed class MotionDraft
             form.Refuse(EffectMissing, $"{idPrefix}effect");
         else if (Verdict is not null && room.Item?.Text.Resolution is { } resolution && Changes(resolution, typedLine: null) is null)
             form.Refuse(ResolutionMotionRules.BadChange);
+        else if (Policy.Fault(Text) is var (sentence, isAboutText))
+            form.Refuse(sentence, idPrefix + (isAboutText ? "words" : "policy"));
         else if (words == Amends?.Words)
             form.Refuse(NothingChanged, idPrefix + Verdict switch { null => "words", Voting.Verdict.Approve => "line", _ => "effect" });
         else
@@ -133,8 +139,8 @@ public sealed class MotionDraft
     /// <summary>With the chosen effect and these texts, which may be ahead of the draft's own while someone types.</summary>
     public MotionWords WordsFor(Room room, MotionKind kind, string condition, string text, string? typedLine = null)
     {
-        var words = new MotionWords(null, "", PlainText.Line(text));
-        if (Effects(room, kind).IsEmpty)
+        var words = Policy.WordsWith(text) ?? new MotionWords(null, "", PlainText.Line(text));
+        if (words.Policy is not null || Effects(room, kind).IsEmpty)
             return words;
         if (Verdict is { } verdict && room.Item?.Text.Resolution is { } resolution)
             return resolution.Words(room.Plan.Group, verdict, Changes(resolution, typedLine) ?? Earlier(resolution));

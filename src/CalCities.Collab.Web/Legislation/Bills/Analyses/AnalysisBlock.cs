@@ -7,7 +7,7 @@ public abstract record AnalysisBlock
 {
     private AnalysisBlock() { }
 
-    public sealed record Heading(string Text) : AnalysisBlock;
+    public sealed record Heading(string Text, int Level) : AnalysisBlock;
 
     /// <summary>In a list, Sign is its number or bullet, and Level counts from 0.</summary>
     public sealed record Paragraph(ImmutableArray<AnalysisRun> Runs, string Sign = "", int Level = 0) : AnalysisBlock;

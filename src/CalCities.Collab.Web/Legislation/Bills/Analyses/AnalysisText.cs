@@ -18,14 +18,17 @@ internal sealed record AnalysisText(ImmutableArray<AnalysisBlock> Blocks, string
     /// <summary>How much of a file's start tells its format.</summary>
     private const int StartBytes = 1024;
 
-    /// <summary>Never throws, whatever the file holds.</summary>
-    public static AnalysisText Of(byte[] content)
+    /// <summary>Some of its underlined words are tracked changes.</summary>
+    public bool HasInsertions { get; init; }
+
+    /// <summary>Never throws, whatever the file holds. Margins are a Word file's headers and footers.</summary>
+    public static AnalysisText Of(byte[] content, bool withMargins = true)
     {
         try
         {
             var text = FormatOf(content).Extension switch
             {
-                "docx" => WordAnalysis.Read(content),
+                "docx" => WordAnalysis.Read(content, withMargins),
                 "html" => TypedAnalysis.Read(content, isHtml: true),
                 "txt" => TypedAnalysis.Read(content, isHtml: false),
                 _ => new([], OtherFormat),

@@ -35,7 +35,7 @@ internal sealed class WordAnalysis
             .GroupBy(note => (note is Endnote, note.Id?.Value)).ToDictionary(same => same.Key, same => same.First());
     }
 
-    public static AnalysisText Read(byte[] content)
+    public static AnalysisText Read(byte[] content, bool withMargins)
     {
         using (var zip = new ZipArchive(new MemoryStream(content)))
         {
@@ -57,11 +57,14 @@ internal sealed class WordAnalysis
         var reader = new WordAnalysis(main);
         return new(
         [
-            .. reader.Margins(main.HeaderParts.Select(part => part.Header!)),
+            .. withMargins ? reader.Margins(main.HeaderParts.Select(part => part.Header!)) : [],
             .. reader.BlocksIn(main.Document!.Body!),
             .. reader.Notes(),
-            .. reader.Margins(main.FooterParts.Select(part => part.Footer!)),
-        ]);
+            .. withMargins ? reader.Margins(main.FooterParts.Select(part => part.Footer!)) : [],
+        ])
+        {
+            HasInsertions = main.Document.Descendants<InsertedRun>().Any(),
+        };
     }
 
     /// <summary>The library loads a part by recursion, so its depth is checked first.</summary>
@@ -140,8 +143,8 @@ internal sealed class WordAnalysis
         var text = string.Concat(runs.Select(run => run.Text)).Trim();
         if (text.Length == 0)
             return [.. boxes];
-        if (styles.IsHeading(paragraph) && !runs.Any(run => run.Look.HasFlag(AnalysisLook.Struck)))
-            return [new AnalysisBlock.Heading($"{sign} {text}".TrimStart()), .. boxes];
+        if (styles.HeadingLevel(paragraph) is { } rank && !runs.Any(run => run.Look.HasFlag(AnalysisLook.Struck)))
+            return [new AnalysisBlock.Heading($"{sign} {text}".TrimStart(), rank), .. boxes];
         return [new AnalysisBlock.Paragraph(runs, sign, level), .. boxes];
     }
 

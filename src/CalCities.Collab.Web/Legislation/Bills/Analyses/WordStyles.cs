@@ -18,8 +18,14 @@ internal sealed class WordStyles(Styles? styles)
     /// <summary>A paragraph's style, then those that it is based on.</summary>
     public IEnumerable<Style> Of(Paragraph paragraph) => Chain(paragraph.ParagraphProperties?.ParagraphStyleId?.Val?.Value);
 
-    public bool IsHeading(Paragraph paragraph) =>
-        Of(paragraph).FirstOrDefault()?.StyleName?.Val?.Value?.StartsWith("heading", StringComparison.OrdinalIgnoreCase) is true;
+    /// <summary>From 1; null for a paragraph that is no heading.</summary>
+    public int? HeadingLevel(Paragraph paragraph)
+    {
+        var name = Of(paragraph).FirstOrDefault()?.StyleName?.Val?.Value ?? "";
+        if (!name.StartsWith("heading", StringComparison.OrdinalIgnoreCase))
+            return null;
+        return name[^1] is >= '1' and <= '9' ? name[^1] - '0' : 1;
+    }
 
     public AnalysisLook LookOf(Paragraph paragraph) =>
         Of(paragraph).Reverse().Aggregate(AnalysisLook.None, (look, style) => With(look, style.StyleRunProperties));

@@ -6,7 +6,7 @@ using CalCities.Collab.Shell;
 namespace CalCities.Collab.Papers;
 
 /// <summary>
-/// Tries to bind uploads, one after another, in a process of its own. A PDF whose objects refer to each other in a circle overflows the
+/// Binds or reads uploads, one after another, in a process of its own. A PDF whose objects refer to each other in a circle overflows the
 /// parser's stack, which nothing can catch and which would end the host.
 /// </summary>
 internal sealed class PdfCheck : IDisposable
@@ -29,6 +29,12 @@ internal sealed class PdfCheck : IDisposable
 
     private Process? process;
 
+    private enum Question
+    {
+        MayBeBound,
+        Words,
+    }
+
     /// <summary>The checking process: it says that it has started, and then answers each file with a line of JSON.</summary>
     public static int Answer()
     {
@@ -39,7 +45,8 @@ internal sealed class PdfCheck : IDisposable
         {
             var content = new byte[BitConverter.ToInt32(length)];
             input.ReadExactly(content);
-            var checking = new Thread(() => Console.WriteLine(JsonSerializer.Serialize(PdfBinder.Against(content))), StackBytes);
+            Func<byte[], object?> answer = (Question)input.ReadByte() == Question.Words ? PdfWords.Of : PdfBinder.Against;
+            var checking = new Thread(() => Console.WriteLine(JsonSerializer.Serialize(answer(content))), StackBytes);
             checking.Start();
             checking.Join();
         }
@@ -49,19 +56,28 @@ internal sealed class PdfCheck : IDisposable
 
     /// <summary>Why this file may not be bound; null if it may.</summary>
     /// <exception cref="InvalidOperationException">The program could not be started again.</exception>
-    public async Task<Refusal?> Against(byte[] content, CancellationToken cancel)
+    public Task<Refusal?> Against(byte[] content, CancellationToken cancel) =>
+        InTurn<Refusal?>(Question.MayBeBound, content, refusal => refusal, cancel);
+
+    /// <summary>The file's text, if it may be bound.</summary>
+    public Task<PdfWords> Words(byte[] content, CancellationToken cancel) =>
+        InTurn(Question.Words, content, refusal => new PdfWords([], refusal), cancel);
+
+    public void Dispose() => EndProcess();
+
+    private async Task<T> InTurn<T>(Question question, byte[] content, Func<Refusal, T> refused, CancellationToken cancel)
     {
         await Turn.WaitAsync(cancel);
         string? answer = null;
         try
         {
             // A process that started and ends without an answer has met a damaged file.
-            answer = await Ask(content).WaitAsync(MaxTime, cancel);
-            return answer is null ? FileFormatRefusals.Damaged : JsonSerializer.Deserialize<Refusal>(answer);
+            answer = await Ask(question, content).WaitAsync(MaxTime, cancel);
+            return answer is null ? refused(FileFormatRefusals.Damaged) : JsonSerializer.Deserialize<T>(answer)!;
         }
         catch (TimeoutException)
         {
-            return PdfRefusals.TooDetailed;
+            return refused(PdfRefusals.TooDetailed);
         }
         finally
         {
@@ -71,8 +87,6 @@ internal sealed class PdfCheck : IDisposable
         }
     }
 
-    public void Dispose() => EndProcess();
-
     private void EndProcess()
     {
         process?.Kill();
@@ -80,7 +94,7 @@ internal sealed class PdfCheck : IDisposable
         process = null;
     }
 
-    private async Task<string?> Ask(byte[] content)
+    private async Task<string?> Ask(Question question, byte[] content)
     {
         var isNew = process is null;
         process ??= Process.Start(ThisProgram())!;
@@ -94,6 +108,7 @@ internal sealed class PdfCheck : IDisposable
 
         await input.WriteAsync(BitConverter.GetBytes(content.Length), CancellationToken.None);
         await input.WriteAsync(content, CancellationToken.None);
+        await input.WriteAsync(new[] { (byte)question }, CancellationToken.None);
         await input.FlushAsync(CancellationToken.None);
         return await output.ReadLineAsync(CancellationToken.None);
     }

@@ -1,4 +1,4 @@
-# Made-up stand-ins for the league’s documents. Articles and tests cite paragraphs 2.1 and 4.1 of the policy.
+# Made-up stand-ins for the league’s documents. Other content cites the policy by its paragraphs, and amends policy 7.
 scripts:
 - stream: document/bylaws
   acts:

@@ -81,6 +81,21 @@ meetings:
     bill: AB 1383
     moved: { position: Oppose }
     no: 9
+  - docket: true
+    title: "Policy on Environmental Quality: recommendation of Environmental Quality"
+    moved:
+      text: >-
+        Producers should pay to collect and recycle the products and packaging that they sell, and should reimburse cities promptly.
+        Cities should keep control of their collection programs, rates and franchise agreements.
+      policy:
+        book: policy
+        action: Amend
+        number: 7
+        chapter: Environmental Quality
+        was: >-
+          Producers should pay to collect and recycle the products and packaging that they sell. Cities should keep control of their
+          collection programs and franchise agreements.
+    no: 2
 - id: board-next
   group: board
   title: Board of Directors meeting

@@ -45,7 +45,7 @@ scripts:
     do: positions.take-under-policy
     with:
       words: { position: Support }
-      policy: "Sample policy: producers should pay to collect and recycle the hazardous products they sell"
+      policy: "Sample policy: producers should pay to collect and recycle the hazardous products they sell. See /library/policy/2/2.3."
 - stream: position/202520260AB1153
   acts:
   - at: -104 09:30
@@ -150,8 +150,43 @@ meetings:
     no: 7
     abstain: 1
     rollCall: true
+  - kind: Action
+    title: Policy on producer responsibility
+    recommends:
+      text: >-
+        Producers should pay to collect and recycle the products and packaging that they sell, and should reimburse cities promptly.
+        Cities should keep control of their collection programs, rates and franchise agreements.
+      policy:
+        book: policy
+        action: Amend
+        number: 7
+        chapter: Environmental Quality
+        was: >-
+          Producers should pay to collect and recycle the products and packaging that they sell. Cities should keep control of their
+          collection programs and franchise agreements.
+    no: 1
 
 threads:
+- id: eq-battery-policy
+  group: eq
+  title: Do we need a policy on battery storage?
+  readers: AllMembers
+  posts:
+  - at: -12 10:20
+    by: eq-member-17
+    text: >-
+      We have two applications for large battery storage sites, and I expect bills on who approves them. The policy book says nothing
+      about it, so staff would have to wait for the Board each time.
+  - by: eq-vice-chair
+    text: I agree that it's a gap. Propose some wording, and we can put it on an agenda.
+  acts:
+  - at: -10 09:40
+    by: eq-member-17
+    do: threads.propose
+    with:
+      words:
+        text: Cities should decide where battery storage is built, and local fire officials should review each site's safety plan.
+        policy: { book: policy, action: Add, chapter: Environmental Quality }
 - id: ab762-disposable-vapes
   group: eq
   title: "AB 762: should we back a ban on disposable vapes?"

@@ -46,7 +46,7 @@ scripts:
     do: positions.take-under-policy
     with:
       words: { position: Support }
-      policy: "Sample policy: make state highways safer where they serve as city streets"
+      policy: "Sample policy: make state highways safer where they serve as city streets. See /library/policy/2/7.2."
 - stream: position/202520260AB647
   acts:
   - at: -104 09:30
