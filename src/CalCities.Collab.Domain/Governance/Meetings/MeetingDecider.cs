@@ -212,7 +212,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
         LateRecordEnded => Parts.Whole,
         ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => Parts.None,
-        Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
+        Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };

@@ -21,6 +21,7 @@ public static class JoinedItems
                where item.Text.Kind == ItemKind.Action || plan.Pulled.Contains(item.Item)
                where item.Text.Resolution is null && SortOf(item.Text) == SortOf(own)
                where session.BallotMeasuresNeed is null || item.IsBallotMeasure() == plan.Find(up.Item)!.IsBallotMeasure()
+               where !item.Text.ProposesPolicy() && !own.ProposesPolicy()
                select item;
 
         static (bool, bool, bool) SortOf(ItemText text) =>
