@@ -38,6 +38,8 @@ internal sealed class LibraryIndex(IEventStore store, Kinds kinds) : IIndex
             PositionEvent.TakenUnderPolicy e => $"{e.Policy} {e.Words.InWords()}",
             PositionEvent.DecisionEntered e => $"{e.Source} {e.Words.InWords()}",
             PositionEvent.Resolved e => e.Words.InWords(),
+            PositionEvent.Imported e => $"{e.Note} {e.Words.InWords()}",
+            PositionEvent.Inherited e => $"{e.Word.Note} {e.Word.Words.InWords()}",
             _ => "",
         };
         foreach (var address in ParagraphAddress.In(text))

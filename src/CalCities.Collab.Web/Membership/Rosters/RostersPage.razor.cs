@@ -6,7 +6,6 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters.Planning;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 

@@ -30,6 +30,21 @@ public sealed class PolicyConsequenceTests
     }
 
     [Fact]
+    public void A_position_on_an_item_without_a_bill_waits_for_the_Board_until_its_vote_is_voided()
+    {
+        Play(Eq, Schedule);
+        var item = new ItemText(ItemKind.Consent, "A bill on e-bikes", null, new(Position.Sponsor, "", ""), []);
+        league.Hub.Send(Last.Meeting.Stream, new MeetingCommand.AddItem(item), By.Person("clerk", Duty.Clerk));
+
+        Play(Eq, Decide);
+        Assert.Equal(["Sponsor"], Waiting());
+        Assert.Equal("A bill on e-bikes: recommendation of Environmental Quality", league.Docket(GroupId.Board).Waiting.First().Item.Title);
+
+        Play(Eq, Deed.Void);
+        Assert.Empty(Waiting());
+    }
+
+    [Fact]
     public void The_book_follows_corrections_of_the_Boards_record_after_the_meeting()
     {
         Play(Eq, WritePolicy, Decide);

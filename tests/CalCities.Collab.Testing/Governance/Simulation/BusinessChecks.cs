@@ -20,7 +20,7 @@ public static class BusinessChecks
         return
         [
             .. league.Model.Written.SelectMany(topic => Written(league, topic.Key, topic.Value, places)),
-            .. League.Bills.SelectMany(bill => Recommendations(league, bill, places)),
+            .. league.Subjects.SelectMany(bill => Recommendations(league, bill, places)),
             .. league.Model.Sent.SelectMany(sent => Proposed(league, sent, places)),
             .. league.Conference.Resolutions.SelectMany(resolution => Resolution(league, resolution, places)),
             .. league.Conference.Resolutions.SelectMany(resolution => Decided(league, resolution, places)),

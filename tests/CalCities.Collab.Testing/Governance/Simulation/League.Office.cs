@@ -43,7 +43,9 @@ public sealed partial class League
 
     private void WriteItem(MeetingId meeting, int which, int how)
     {
-        var (title, bill, isConsent) = (FormattableString.Invariant($"Topic {Model.Written.Count + 1}"), Bills[which % 2], how % 3 == 2);
+        var (title, bill) = (FormattableString.Invariant($"Topic {Model.Written.Count + 1}"), Subjects[which % 2]);
+        // The model has one result for a vote, so it can't count a ballot measure apart from its calendar.
+        var isConsent = how % 3 == 2 && !Matter.IsBeforeVoters(bill);
         var recommends = isConsent ? WordsOn(View(meeting).Plan!.Group, which) : null;
         var item = new ItemText(isConsent ? ItemKind.Consent : ItemKind.Action, title, bill, recommends, []);
         if (!Try(meeting.Stream, new MeetingCommand.AddItem(item), Clerk))
@@ -105,7 +107,7 @@ public sealed partial class League
     private void SendMotion(GroupId body, int which, int how)
     {
         var thread = new ThreadId(FormattableString.Invariant($"thread-{Model.Sent.Count + 1}"));
-        var (bill, words) = (Bills[which % 2], WordsOn(body, how));
+        var (bill, words) = (Subjects[which % 2], WordsOn(body, how));
         if (body == GroupId.Assembly || body == Committee)
             return;
         Must(thread.Stream, new ThreadCommand.Open(body, bill, "What should we do?", Readers.AllMembers), Chair);

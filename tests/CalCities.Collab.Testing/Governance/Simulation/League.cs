@@ -30,8 +30,10 @@ public sealed partial class League
     private readonly List<string> story = [];
     private readonly Dictionary<MemberId, Actor.Person> people = [];
 
-    public League()
+    /// <param name="kind">What the first of its two measures is, if not a bill.</param>
+    public League(MeasureRules? kind = null)
     {
+        Subjects = kind is null ? Bills : [new($"202520260{kind.Type}1"), Bills[1]];
         Hub = new(FactOf);
         foreach (var body in Bodies)
         {
@@ -48,6 +50,7 @@ public sealed partial class League
         story.Clear();
     }
 
+    public ImmutableArray<BillId> Subjects { get; }
     public SimulatedHub Hub { get; }
 
     public LeagueModel Model { get; } = new();
@@ -67,7 +70,7 @@ public sealed partial class League
 
     private Actor Chair => Person(Mayors[0]);
 
-    public static string NumberOf(BillId bill) => $"AB {bill.Value[^1]}";
+    public static string NumberOf(BillId bill) => $"{bill.Number}";
 
     public static string NameOf(GroupId body) => body.Value switch
     {
@@ -144,7 +147,7 @@ public sealed partial class League
 
     private Fact? FactOf(StreamId stream)
     {
-        if (Bills.Any(bill => bill.Stream == stream))
+        if (Subjects.Any(bill => bill.Stream == stream))
             return new BillFact(NumberOf(new(stream.Key)), "Housing");
         if (Mayors.Any(mayor => mayor.Stream == stream))
             return new MemberFact(Person(new(stream.Key)).Standing);

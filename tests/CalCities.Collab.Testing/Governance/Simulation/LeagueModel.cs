@@ -12,6 +12,8 @@ namespace CalCities.Collab.Simulation;
 public sealed record Matter(AgendaItem Item, MotionWords? Words)
 {
     public BillId? Bill => Item.Text.Bill;
+
+    public static bool IsBeforeVoters(BillId? bill) => bill?.Number?.Measure is "PROP" or "INIT";
 }
 
 /// <summary>A vote as the members remember it: the words on the ballot and how each of them voted.</summary>
@@ -33,7 +35,11 @@ public sealed class TakenVote(GroupId body, MeetingId meeting, int number, State
 
     public int Yes => Ballots.Values.Count(isYes => isYes);
     public int No => Ballots.Count - Yes;
-    public bool Passed => Yes > No;
+    public bool Passed => NeedsTwoThirds ? 3 * Yes >= 2 * Ballots.Count : Yes > No;
+
+    private bool NeedsTwoThirds => (body == GroupId.Board || body == GroupId.Assembly)
+        && motion is { Kind: MotionKind.Main or MotionKind.Substitute, Words.Position: not null }
+        && matters.Any(matter => Matter.IsBeforeVoters(matter.Bill));
 
     /// <summary>A substitute that fails leaves the matter open.</summary>
     public bool Decides => motion.Kind == MotionKind.Main || (motion.Kind == MotionKind.Substitute && Passed);

@@ -24,7 +24,7 @@ public static class RecordChecks
         .. changed.SelectMany(Floor),
         .. changed.SelectMany(meeting => Trail(league, meeting)),
         .. changed.SelectMany(meeting => Results(league, meeting)),
-        .. League.Bills.SelectMany(bill => Bill(league, bill)),
+        .. league.Subjects.SelectMany(bill => Bill(league, bill)),
     ];
 
     private static IEnumerable<Fault> Minutes(LeagueModel model, MeetingView meeting)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Simulation;
@@ -34,11 +35,11 @@ public static class Stories
     {
         Func<int, ImmutableList<Step>> of = onPolicies ? OnPolicies : Of;
         Dictionary<string, string> found = new(StringComparer.Ordinal);
-        foreach (var (seed, seen) in seeds.AsParallel().AsOrdered().Select(seed => (seed, Play(of(seed), check, until: null).Faults)))
+        foreach (var (seed, seen) in seeds.AsParallel().AsOrdered().Select(seed => (seed, Play(seed, of(seed), check, until: null).Faults)))
         {
             foreach (var kind in seen.Select(fault => fault.Kind).Where(kind => !found.ContainsKey(kind)))
             {
-                var (faults, story) = Play(Shortest(of(seed), check, kind), check, kind);
+                var (faults, story) = Play(seed, Shortest(seed, of(seed), check, kind), check, kind);
                 var detail = faults.First(fault => fault.Kind == kind).Detail;
                 found[kind] = FormattableString.Invariant($"{kind} (seed {seed}): {detail}\n  {string.Join("\n  ", story)}");
             }
@@ -73,14 +74,14 @@ public static class Stories
            select step with { Body = turn.Index % 2, Deed = isOther ? Deed.Decide : step.Deed },
     ];
 
-    private static ImmutableList<Step> Shortest(ImmutableList<Step> steps, Check check, string kind)
+    private static ImmutableList<Step> Shortest(int seed, ImmutableList<Step> steps, Check check, string kind)
     {
         for (var before = int.MaxValue; steps.Count < before;)
         {
             before = steps.Count;
             for (var at = steps.Count - 1; at >= 0; at--)
             {
-                if (Play(steps.RemoveAt(at), check, kind).Faults.Exists(fault => fault.Kind == kind))
+                if (Play(seed, steps.RemoveAt(at), check, kind).Faults.Exists(fault => fault.Kind == kind))
                     steps = steps.RemoveAt(at);
             }
         }
@@ -88,9 +89,11 @@ public static class Stories
         return steps;
     }
 
-    private static (List<Fault> Faults, IReadOnlyList<string> Story) Play(ImmutableList<Step> steps, Check check, string? until)
+    /// <summary>The seeds take turns among the kinds of measure.</summary>
+    private static (List<Fault> Faults, IReadOnlyList<string> Story) Play(int seed, ImmutableList<Step> steps, Check check, string? until)
     {
-        var (league, faults, versions) = (new League(), new List<Fault>(), new Dictionary<MeetingId, long>());
+        var kind = Measures.All.ElementAtOrDefault(seed % (Measures.All.Length + 1));
+        var (league, faults, versions) = (new League(kind), new List<Fault>(), new Dictionary<MeetingId, long>());
         var told = 0;
         try
         {

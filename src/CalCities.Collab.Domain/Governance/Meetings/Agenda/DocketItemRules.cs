@@ -89,7 +89,8 @@ internal static class DocketItemRules
         var session = (meeting as Meeting.Sitting)?.Session;
         if (there.Text.Resolution is not null)
             return ReviseResolution(session, there, to);
-        var isCommittees = there.Text is { Print: not null } or { Recommends.Policy: not null };
+        var isCommittees = there.Text is { Print: not null } or { Recommends.Policy: not null }
+            || (there.Text.Recommends is not null && AgendaItem.PolicyCommitteeOf(there.Source) is not null);
         if (session is not null && IsDealtWith(session, there.Item))
         {
             var isChanged = (isCommittees && to.Recommends != there.Text.Recommends) || to.Referral != there.Text.Referral;

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
@@ -17,6 +18,10 @@ public abstract partial record MeetingEvent
         /// <summary>The same words stood before. Only a detail, such as the count or the date, was corrected.</summary>
         [Id(10)]
         public bool IsRestated { get; init; }
+
+        /// <summary>Set instead of a policy for a committee's position on an item without a bill, such as Sponsor: its title.</summary>
+        [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Proposal { get; init; }
     }
 }
 
@@ -48,7 +53,7 @@ public static class PolicyMotionRules
     }
 
     private static bool IsSameMotion(MeetingEvent.PolicyDecided one, MeetingEvent.PolicyDecided other) =>
-        (one.Motion, one.Item, one.Words.Policy!.Book) == (other.Motion, other.Item, other.Words.Policy!.Book);
+        (one.Motion, one.Item, one.Words.Policy?.Book) == (other.Motion, other.Item, other.Words.Policy?.Book);
 
     /// <summary>A motion that covers several items is still one change, but each item of a consent calendar is its own.</summary>
     private static List<MeetingEvent.PolicyDecided> Adopted(MeetingPlan plan, Session session) =>
@@ -56,13 +61,16 @@ public static class PolicyMotionRules
         .. from done in session.Results
            where done.Stands && Parliamentarian.TakesPositions(session) && Decisions.Decides(session, done)
            let isCalendar = !done.Motion.Covers.IsEmpty
-           from number in isCalendar ? done.Motion.Covers : done.Motion.Items.Take(1)
+           let isOneChange = done.Motion.Words.Policy is not null
+           from number in isOneChange ? done.Motion.Items.Take(1) : done.Motion.Items
            let item = plan.Subject(number)
            let words = isCalendar ? item?.Text.Recommends : done.Motion.Words
-           where words?.Policy is not null && done.OutcomeOn(number) == VoteOutcome.Adopted
+           let isProposal = session.Power == GroupPower.Recommends && words?.Position is not null && Allows(item?.Text)
+           where (words?.Policy is not null || isProposal) && done.OutcomeOn(number) == VoteOutcome.Adopted
            let why = done.Apart.FirstOrDefault(apart => apart.Item == number)?.Why ?? done.Why!
-           select new MeetingEvent.PolicyDecided(done.Motion.Motion, isCalendar ? number : 0, plan.Group, plan.GroupName, session.Power,
+           select new MeetingEvent.PolicyDecided(done.Motion.Motion, isOneChange ? 0 : number, plan.Group, plan.GroupName, session.Power,
                words!, why.IsCounted ? FormattableString.Invariant($"{why.Count.Yes}–{why.Count.No}") : "",
-               done.Vote.TakenOnPaper ?? done.Vote.Opened, AgendaItem.PolicyCommitteeOf(item?.Source), Stands: true),
+               done.Vote.TakenOnPaper ?? done.Vote.Opened, AgendaItem.PolicyCommitteeOf(item?.Source), Stands: true)
+           { Proposal = isProposal ? item!.Text.Title : null },
     ];
 }
