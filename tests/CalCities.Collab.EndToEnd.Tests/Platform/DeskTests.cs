@@ -118,7 +118,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", "/admin/positions");
         await Filter(staff, "306", 1);
-        await Expect(Rows(staff).Locator(".chip")).ToHaveTextAsync("▼ Oppose");
+        await Expect(Rows(staff).Locator(".chip")).ToHaveTextAsync("▼Oppose");
         await Judge(staff, "positions");
         await Edit(staff);
         await staff.Page.Keyboard.PressAsync("Escape");
