@@ -72,7 +72,9 @@ public sealed class WholeDemonstrationTests : IDisposable
         Assert.InRange(held.Count(item => item.Approves is not null), 8, 100);
         foreach (var minutes in held.Select(item => item.Approves).OfType<MeetingId>())
             Assert.True(await player.Ask(minutes.Stream) is { Fact: MeetingFact { HasApprovedMinutes: true } }, minutes.Value);
-        foreach (var item in held.Where(item => item.Docket))
+        var amended = held.Single(item => item is { Docket: true, Moved.Policy: not null }).Moved!;
+        Assert.Equal(amended.Text, (await stage.Read(amended.Policy!.Book, Cancel)).View!.Book.WordsOf(amended.Policy.Number));
+        foreach (var item in held.Where(item => item is { Docket: true, Bill: not null }))
             Assert.Equal(item.Moved, ((PositionFact?)(await player.Ask(PositionId.Of(item.Bill!.Value).Stream)).Fact)?.Words);
         foreach (var hearing in content.Hearings.Where(hearing => !hearing.IsLive))
             Assert.NotEqual(0, (await player.Ask(hearing.Stream)).Version);

@@ -5,6 +5,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Meetings;
 
@@ -13,6 +14,12 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 /// <summary>Picking people, amending by editing the words, and the voice vote.</summary>
 public sealed partial class RoomTests
 {
+    public RoomTests()
+    {
+        Services.AddSingleton<TimeProvider>(clock);
+        ComponentFactories.AddStub<Library.PolicyFields>();   // it reads the hub's library
+    }
+
     private static readonly string[] PickedCities = ["Davis", "Fremont", "Fresno", "Malibu", "San José", "San Juan Bautista", "Yreka"];
 
     [Fact]

@@ -5,7 +5,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Meetings;
@@ -28,8 +27,6 @@ public sealed partial class RoomTests : BunitContext
     private readonly FakeTimeProvider clock = new();
     private TaskCompletionSource<Outcome> answer = new();
     private Scene? pressedOn;
-
-    public RoomTests() => Services.AddSingleton<TimeProvider>(clock);
 
     [Fact]
     public async Task A_ballot_is_pressed_and_has_a_receipt_only_once_it_is_recorded()
