@@ -46,6 +46,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/elections/secret-president", "/groups/eq?do=announce",
             "/threads/sb594-landfills/edit", "/admin/accounts/merge?from=eq-member-01&into=eq-member-02",
             "/deadlines", "/admin/review?area=hced", "/admin/areas/hced", "/bills?area=hced", "/admin/positions/import",
+            "/admin/library/changes",
             $"/hearings/CX16-{Kernel.California.Day(TestClock.Now):o}/suspense?bills=league", "/hearings/reporters",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),

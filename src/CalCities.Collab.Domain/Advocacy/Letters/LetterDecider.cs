@@ -77,7 +77,7 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
     /// <summary>All that a letter keeps of its surroundings when it is finished now.</summary>
     public static Citation Cited(BillFact bill, Letter letter, Stationery stationery, Legislature legislature) => Cited(bill) with
     {
-        Copies = CopiesFor(stationery.Owner, legislature),
+        Copies = letter.To.Kind == AddresseeKind.Named ? null : CopiesFor(stationery.Owner, legislature),
         Heading = LetterHeading.Of(letter, stationery, legislature, bill.Recipient),
     };
 

@@ -90,7 +90,12 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.bill-set.v1")]
     public sealed record BillSet(
         Byline By, BillId? Before, BillId? Bill, string? BillNumber, ImmutableArray<CouncilSpeaker> Speakers, bool HasMajority)
-        : ThreadEvent, ISigned;
+        : ThreadEvent, ISigned
+    {
+        /// <summary>Before is the same measure's earlier number.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsRenumbering { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.moved.v1")]
     public sealed record Moved(Byline By, GroupId Before, GroupId Group, string GroupName) : ThreadEvent, ISigned;

@@ -88,7 +88,7 @@ public sealed class ThreadRights : IRights
         "threads.close-as-duplicate", "threads.remove")
     { Never = Apart };
 
-    public static readonly Right FollowMeasure = new("any", ActorKinds.Rule, ThreadRefusals.MayNotEditHead, "threads.follow-measure");
+    public static readonly Right FollowMeasure = new("any", ActorKinds.Rule, ThreadRefusals.NoSuchThread, "threads.follow-measure");
 
     public static readonly Right UndoClosing = new("removed or closed as a duplicate",
         ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ThreadRefusals.OnlyTheChair, "threads.reopen")

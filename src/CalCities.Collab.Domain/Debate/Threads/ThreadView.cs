@@ -72,6 +72,10 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
 
     private ImmutableDictionary<string, int> Places { get; init; } = ImmutableDictionary.Create<string, int>(StringComparer.Ordinal);
 
+    /// <summary>Its bill, and the numbers that this had before. Agendas that were posted then still name those.</summary>
+    public IEnumerable<BillId> BillNumbers() => Repairs.Select(repair => repair.Event).OfType<ThreadEvent.BillSet>().Reverse()
+        .TakeWhile(set => set.IsRenumbering).Select(set => set.Before).Prepend(Head?.Bill).OfType<BillId>().Distinct();
+
     public static ThreadView Blank(StreamId stream) => new(new ThreadId(stream.Key));
 
     /// <summary>A post by id, or null.</summary>

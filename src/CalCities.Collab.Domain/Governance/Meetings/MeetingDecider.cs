@@ -41,6 +41,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (Actor.Policy, MeetingCommand.WithdrawFile c) => FileRules.Withdraw(state, c.Hash, DocketItemRules.ByTheHub),
         (Actor.Policy, MeetingCommand.AddItem c) => DocketItemRules.PlaceItem(state, c, given),
         (Actor.Policy, MeetingCommand.ReviseItem c) => DocketItemRules.ReviseItem(state, c),
+        (Actor.Policy, MeetingCommand.FollowMeasure c) => MeasureItemRules.FollowMeasure(state, c),
         (Actor.Policy, MeetingCommand.RemovePlacedItem c) => DocketItemRules.RemovePlacedItem(state, c.Source),
         (Actor.Policy, MeetingCommand.RestateResolution c) => ResolutionMotionRules.Restate(state, c.Vote),
         (Actor.Policy, MeetingCommand.NoteChangedSource c) => FactRules.NoteChangedSource(state, c),
@@ -59,7 +60,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.TakeOver or MeetingCommand.HandBack => MeetingRefusals.OnlyByTabling,
         MeetingCommand.WithdrawFile c => FileRules.Withdraw(turn, c),
         MeetingCommand.RemoveFile c => FileRules.Remove(turn, c),
-        MeetingCommand.ReviseItem or MeetingCommand.RemovePlacedItem or MeetingCommand.RestateResolution => MeetingRefusals.OnlyByDocket,
+        MeetingCommand.ReviseItem or MeetingCommand.RemovePlacedItem or MeetingCommand.RestateResolution
+            or MeetingCommand.FollowMeasure => MeetingRefusals.OnlyByDocket,
         MeetingCommand.NoteChangedSource => MeetingRefusals.OnlyByDocket,
         MeetingCommand.ReviseRoll => MeetingRefusals.OnlyByRoster,
         MeetingCommand.Excuse c => AbsenceRules.Excuse(turn, c),

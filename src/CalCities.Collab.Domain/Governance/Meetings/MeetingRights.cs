@@ -123,7 +123,7 @@ public sealed class MeetingRights : IRights
 
     /// <summary>What the docket placed follows what it rests on.</summary>
     public static readonly Right Revise = new("placed from the docket", ActorKinds.Rule, MeetingRefusals.OnlyByDocket,
-        "meetings.revise-item", "meetings.remove-placed-item", "meetings.restate-resolution");
+        "meetings.revise-item", "meetings.remove-placed-item", "meetings.restate-resolution", "meetings.follow-measure");
 
     public static readonly Right FollowRoster = new("under way", ActorKinds.Rule, MeetingRefusals.OnlyByRoster, "meetings.revise-roll");
 

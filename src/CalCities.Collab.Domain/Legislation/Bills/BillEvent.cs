@@ -119,8 +119,8 @@ public abstract record BillEvent
     [GenerateSerializer, Immutable, Alias("bills.untied.v1")]
     public sealed record Untied(BillId From, Kernel.Byline By) : BillEvent;
 
-    /// <summary>It became the successor of a measure, or that was undone. No reader sees the threads and followers.</summary>
+    /// <summary>It became the successor of a measure, or that was undone. No reader sees what was attached.</summary>
     [GenerateSerializer, Immutable, Alias("bills.took-over.v1")]
     public sealed record TookOver(BillId From, bool IsUndone, ImmutableArray<Threads.ThreadId> Threads,
-        ImmutableArray<Members.MemberId> Followers, Kernel.Byline By) : BillEvent;
+        ImmutableArray<Members.MemberId> Followers, ImmutableArray<Meetings.MeetingId> Meetings, Kernel.Byline By) : BillEvent;
 }

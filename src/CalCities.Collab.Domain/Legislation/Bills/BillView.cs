@@ -228,5 +228,7 @@ public sealed class BillSight : IActorSight<BillView, BillEvent>
     public static BillView? For(Viewer viewer, BillView view) => view;
     public static BillView For(Actor? who, BillView view) => view;
     public static Recorded<BillEvent>? For(Viewer viewer, BillView view, Recorded<BillEvent> recorded) =>
-        recorded.Event is BillEvent.TookOver e ? recorded with { Event = e with { Threads = [], Followers = [] } } : recorded;
+        recorded.Event is BillEvent.TookOver e
+            ? recorded with { Event = e with { Threads = [], Followers = [], Meetings = [] } }
+            : recorded;
 }

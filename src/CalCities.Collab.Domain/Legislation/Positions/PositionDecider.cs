@@ -125,6 +125,10 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
     private static Decision<PositionEvent> EnterDecision(PositionView state, PositionCommand.EnterDecision c, Actor.Person by, Circumstances given, BillFact bill)
     {
         var source = PlainText.Line(c.Source);
+        var votes = state.Words.Where(word => word is { IsEntered: false, By.Power: GroupPower.Decides } && word.By.Group == c.Group
+            && California.Day(word.At) == c.Day && (word.Words.Position, word.Words.Condition) == (c.Words?.Position, c.Words?.Condition));
+        if (votes.Any(word => word.Standing == ResolutionStanding.Rejected))
+            return PositionRefusals.FailedThatDay;
         return given.Fact<GroupFact>(c.Group.Stream) is not { Power: GroupPower.Recommends or GroupPower.Decides } body ? PositionRefusals.NoSuchBody
             : c.Words?.AsPosition(MaxWordsLength) is not { } words ? PositionRefusals.BadWords
             : c.Day > California.Day(given.Time) || c.Day < (bill.Prints.IsEmpty ? California.Day(given.Time).AddYears(-MaxYears) : bill.Prints[^1].Date) ? PositionRefusals.BadDay

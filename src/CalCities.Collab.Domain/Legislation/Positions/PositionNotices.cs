@@ -108,6 +108,8 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
             ? $"{view.Number} became a different bill after the league took its position. Bring it before the body again."
             : $"{view.Number} was amended after the league took its position. Check whether the position still applies.";
         var word = view.InForce!;
+        if (word.Origin is { } origin && view.Confirmed is null && !e.IsReplaced)
+            sentence = $"The league took its position on {origin.Measure.Number}. Check whether it applies to the text of {view.Number}.";
         var excerpt = Notice.Shorten($"{word.Words.InWords()} ({PositionWord.Basis(word.Words, word.By?.Name)})");
         var notice = About(bill, view.Number, Stale, sentence) with { Excerpt = excerpt, Key = StaleKey };
         return new(Audiences.Staff.Plus(Audiences.ChairsOf(view.Body)), notice) { IncludesActor = true };

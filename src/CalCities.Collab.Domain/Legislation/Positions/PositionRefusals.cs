@@ -16,6 +16,8 @@ public static class PositionRefusals
     public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No, so staff can’t confirm it. The chair can reopen it for the next agenda.");
     public static readonly Refusal NeedsBoard = new("NeedsBoard",
         "Only the Board takes a position on a ballot measure or a proposal to sponsor. Recommend one, or enter what the Board decided.");
+    public static readonly Refusal FailedThatDay = new("FailedThatDay",
+        "That position failed in the body’s vote on that day. Check the date, or have that meeting’s record corrected.");
     public static readonly Refusal HasPosition = new("HasPosition",
         "The league already has a position on it. Open the bill to change that.");
     public static readonly Refusal BodyDecided = new("BodyDecided", "The Board has decided on this bill. Its position stands until the Board decides otherwise.");

@@ -58,6 +58,20 @@ internal sealed class DebateIndex : IIndex
                     """, new { source = DebatedMotion.SourceOf(thread, e.Proposal), key = thread.Value, slug = e.Group.Value, subject });
                 Touch(subject, batch);
                 break;
+            case ThreadEvent.BillSet e:
+                var (was, now) = (DebateQueries.SubjectOf(e.Before, thread), DebateQueries.SubjectOf(e.Bill, thread));
+                batch.Run("update debate_motions set subject = @now where thread = @Value", new { now, thread.Value });
+                if (e.IsRenumbering)
+                {
+                    batch.Run(
+                        """
+                        insert into debate_subjects (subject, meeting) select @now, meeting from debate_subjects where subject = @was
+                        on conflict do nothing
+                        """, new { was, now });
+                }
+
+                Touch(now, batch);
+                break;
             case ThreadEvent.TakenOffAgenda e:
                 batch.Run("delete from debate_motions where source = @source", new { source = DebatedMotion.SourceOf(thread, e.Proposal) });
                 Touch(DebateQueries.SubjectOf(e.Bill, thread), batch);
@@ -83,13 +97,13 @@ internal sealed class DebateIndex : IIndex
         switch (happened)
         {
             case MeetingEvent.ItemAdded e:
-                Note(meeting, e.Item.Text, batch);
+                Note(meeting, e.Item, batch);
                 break;
             case MeetingEvent.ItemChanged e:
-                Note(meeting, e.Item.Text, batch);
+                Note(meeting, e.Item, batch);
                 break;
             case MeetingEvent.ItemTakenOver e:
-                Note(meeting, e.Item.Text, batch);
+                Note(meeting, e.Item, batch);
                 break;
             case MeetingEvent.ItemMoved or MeetingEvent.ItemRemoved or MeetingEvent.ItemTabled or MeetingEvent.AgendaPosted:
             case MeetingEvent.Rearranged or MeetingEvent.Cancelled or MeetingEvent.Adjourned:
@@ -102,8 +116,18 @@ internal sealed class DebateIndex : IIndex
         batch.TouchFound("select subject from debate_subjects where meeting = @key", meeting);
     }
 
-    private static void Note(string meeting, ItemText item, IndexBatch batch)
+    private static void Note(string meeting, AgendaItem listed, IndexBatch batch)
     {
+        if (AgendaItem.PolicyMeetingOf(listed.Source) is { Value: var committees })
+        {
+            batch.Run(
+                """
+                insert into debate_subjects (subject, meeting)
+                select subject, @meeting from debate_subjects where meeting = @committees and subject like 'thread/%' on conflict do nothing
+                """, new { meeting, committees });
+        }
+
+        var item = listed.Text;
         var threads = item.Bill is null ? item.Motions().Select(motion => motion.Thread) : [default];
         foreach (var subject in threads.Select(thread => DebateQueries.SubjectOf(item.Bill, thread)))
         {

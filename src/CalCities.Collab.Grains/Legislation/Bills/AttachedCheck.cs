@@ -1,15 +1,16 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Threads;
 using Dapper;
 
 namespace CalCities.Collab.Bills;
 
-/// <summary>Finds the discussions and followers that go with a measure to its new number.</summary>
+/// <summary>Finds the discussions, followers and agendas that go with a measure to its new number.</summary>
 internal sealed class AttachedCheck(IEventStore store, IHubDatabase database, IGrainFactory grains) : ICommandCheck<BillCommand>
 {
-    private static readonly string[] Indexes = ["threads", "hearings"];
+    private static readonly string[] Indexes = ["threads", "hearings", "debates"];
 
     public bool Takes(BillCommand command) => command is BillCommand.TakeOver;
 
@@ -28,8 +29,9 @@ internal sealed class AttachedCheck(IEventStore store, IHubDatabase database, IG
         var left = new { bill = delivery.Command is BillCommand.TakeOver { IsUndone: false } c ? c.From.Value : delivery.To.Key };
         var threads = await Query("select thread from threads_list where bill = @bill order by thread");
         var followers = await Query("select member from members_list where member in (select by from hearing_minded where bill = @bill)");
-        return await delivery.Execute(
-            new AttachedFact([.. threads.Select(id => new ThreadId(id))], [.. followers.Select(id => new MemberId(id))]));
+        var meetings = await Query("select meeting from debate_subjects where subject = 'bill/' || @bill");
+        return await delivery.Execute(new AttachedFact([.. threads.Select(id => new ThreadId(id))],
+            [.. followers.Select(id => new MemberId(id))], [.. meetings.Select(id => new MeetingId(id))]));
 
         Task<IEnumerable<string>> Query(string sql) => database.Read(connection => connection.QueryAsync<string>(sql, left));
     }

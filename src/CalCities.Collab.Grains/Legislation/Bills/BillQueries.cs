@@ -188,7 +188,8 @@ public sealed class BillQueries(IHubDatabase database)
         return
         [
             .. rows.OrderBy(row => (row.Measure != spelled.Measure, row.State == BillState.Renumbered))
-                .Select(row => row.ToBillRow()).Where(row => spelled.Names(row.Id.Number!)),
+                .Select(row => row.ToBillRow()).Where(row => spelled.Names(row.Id.Number!))
+                .Where(row => !Measures.OfType(spelled.Measure ?? "").IsFederal || row.Id.Number!.Rules.IsFederal),
         ];
     }
 

@@ -15,15 +15,25 @@ internal static class LeagueSteps
     public static TrackStep[] Of(PositionView position, int discussions, int cities)
     {
         var staff = position.Words.LastOrDefault(word => word.Kind != WordKind.OfABody);
-        var board = position.InForce is { By: not null } decided ? decided : null;
         return
         [
             Step("Staff", staff is null ? null : SaidByStaff(staff)),
             Step("Debate", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
             CommitteeStep(position),
-            Step(board is null || board.By!.Group == GroupId.Board ? "Board" : board.By.Name, board is null ? null : Said(board)),
+            BoardStep(position),
             Step("Cities", cities == 0 ? null : $"{Plural.Of(cities, "city", "cities")} wrote"),
         ];
+    }
+
+    private static TrackStep BoardStep(PositionView position)
+    {
+        var word = position.InForce is { By: not null } decided
+            ? decided
+            : position.Words.LastOrDefault(one => one is { By.Power: GroupPower.Decides, Standing: ResolutionStanding.Rejected });
+        if (word is null)
+            return Step("Board", happened: null);
+        var name = word.By!.Group == GroupId.Board ? "Board" : word.By.Name;
+        return word.Standing == ResolutionStanding.Adopted ? Step(name, Said(word)) : new(name, TrackMark.Ended, $"Failed: {Said(word)}");
     }
 
     private static TrackStep CommitteeStep(PositionView position)

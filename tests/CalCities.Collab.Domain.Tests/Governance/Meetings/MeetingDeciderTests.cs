@@ -916,7 +916,7 @@ public sealed class MeetingDeciderTests
     public void A_command_reads_the_group_the_bill_and_the_people_it_names()
     {
         Assert.Equal([Eq.Stream, LetterheadId.League.Stream], ((ICommand)new MeetingCommand.OpenRoll(Eq)).Needs);
-        Assert.Equal([Sb54.Stream], ((ICommand)new MeetingCommand.AddItem(Item(ItemKind.Action, "x", Sb54))).Needs);
+        Assert.Equal([Sb54.Stream, new("position", Sb54.Value)], ((ICommand)new MeetingCommand.AddItem(Item(default, "x", Sb54))).Needs);
         Assert.Equal([Ana.Member.Stream, Alternate.Member.Stream], ((ICommand)new MeetingCommand.CheckIn(Ana.Member, Alternate.Member, false)).Needs);
         Assert.Empty(((ICommand)Votes(Ana, Choice.Yes)).Needs);
     }

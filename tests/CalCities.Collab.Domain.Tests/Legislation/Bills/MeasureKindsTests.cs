@@ -1,8 +1,10 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Bills;
 
@@ -73,10 +75,23 @@ public sealed class MeasureKindsTests
 
         measure.When(new BillCommand.Renumber(taken), Staff).ThenRefused(BillRefusals.EnteredAlready);
         measure.When(new BillCommand.Renumber(new("202520260PROP1")), Staff).ThenRefused(BillRefusals.BadNewNumber);
-        measure.When(new BillCommand.Renumber(new("202520260AB1")), Staff).ThenRefused(BillRefusals.NoSuchBillToTie);
+        measure.When(new BillCommand.Renumber(new("202520260AB1")), Staff).ThenRefused(BillRefusals.BallotMeasureIsNoBill);
+        Entered("SPON").When(new BillCommand.Renumber(new("202520260AB1")), Staff).ThenRefused(BillRefusals.NoSuchBillToTie);
         measure.When(new BillCommand.Renumber(free), By.Person("davis")).ThenRefused(BillRefusals.OnlyStaff);
         measure.When(new BillCommand.Renumber(free), Staff).After.When(new BillCommand.Describe("Taxes", Facts), Staff)
             .ThenRefused(BillRefusals.Renumbered(free));
+    }
+
+    [Fact]
+    public void A_vote_that_failed_cannot_be_entered_as_that_days_decision()
+    {
+        var (bill, oppose) = (Entered("PROP"), new MotionWords(Position.Oppose, "", ""));
+        var motion = new BodyMotion(GroupId.Board, "Board", GroupPower.Decides, new("june"), 1, 1, 1);
+
+        new FakePosition(PositionId.Of(bill.State.Number!.Id).Stream).Knowing(bill.Stream, BillDecider.Tell(bill.State)!)
+            .When(new PositionCommand.Resolve(motion, oppose, ResolutionStanding.Rejected, By.Start), By.Rule).After
+            .When(new PositionCommand.EnterDecision(GroupId.Board, oppose, California.Day(By.Start), "", "3 to 2", false), Staff)
+            .ThenRefused(PositionRefusals.FailedThatDay);
     }
 
     private static FakeBill Entered(string type)

@@ -16,7 +16,7 @@ namespace CalCities.Collab.Bills;
 /// <summary>A measure with a private discussion, a follower and the Board's vote gets another number.</summary>
 public abstract class RenumberingContract(string database) : IAsyncLifetime
 {
-    private static readonly BillId Old = new("202520260PROP49"), New = new("202720280PROP50"), Bill = SomeBills.Number.Id;
+    private static readonly BillId Old = new("202520260USHR49"), New = new("202720280USHR50"), Bill = SomeBills.Number.Id;
     private static readonly BodyMotion Motion = new(GroupId.Board, "Board", GroupPower.Decides, new("june"), 1, 1, 1);
 
     private KeptDatabase kept = null!;
@@ -53,13 +53,24 @@ public abstract class RenumberingContract(string database) : IAsyncLifetime
     [Fact]
     public async Task Everything_follows_it_to_its_new_number_and_back_and_so_does_a_corrected_vote()
     {
-        await Do(staff, Old, new BillCommand.Renumber(New));
+        var june = Motion.Meeting;
+        var add = new MeetingCommand.AddItem(new(ItemKind.Action, "H.R. 49: taxes", Old, null, []));
+        await Do(staff, june, new MeetingCommand.Schedule(eq, "June", false, TestClock.Now.AddDays(7), new("K Street", "", "", "", false)));
+        foreach (var command in new MeetingCommand[] { add, new MeetingCommand.PostAgenda(), add })
+            await Do(staff, june, command);
 
-        Assert.Equal(("Proposition 50", "taxes", ""), (await WithPositions(), await ThreadsOn(New), await ThreadsOn(Old)));
+        await Do(staff, Old, new BillCommand.Renumber(New));
+        await Do(staff, june, add);
+
+        var meeting = (await hub.Grains.GetGrain<IMeetingGrain>(june.Value).ReadAfter(0)).Events
+            .Aggregate(MeetingView.Blank(june.Stream), MeetingView.Fold);
+        Assert.Equal([(Old, "H.R. 49: taxes"), (New, "H.R. 50: taxes"), (New, "H.R. 50: taxes")],
+            meeting.Plan!.Items.Select(item => (item.Text.Bill!.Value, item.Text.Title)));
+        Assert.Equal(("H.R. 50", "taxes", ""), (await WithPositions(), await ThreadsOn(New), await ThreadsOn(Old)));
         Assert.True(await IsFresh(New));
         Assert.Equal(2, (await Bills.Find(new() { FollowedBy = davis }, Cancel)).Total);
-        Assert.Equal("Proposition 49 (2025–26) is now Proposition 50 (2027–28).", await LastNotice());
-        Assert.Equal("202520261PROP49", (await Bills.NumberFor("20252026", "PROP", 49, Cancel)).Id.Value);
+        Assert.Equal("H.R. 49 (2025–26) is now H.R. 50 (2027–28).", await LastNotice());
+        Assert.Equal("202520261USHR49", (await Bills.NumberFor("20252026", "USHR", 49, Cancel)).Id.Value);
         var tookOver = (await hub.Grains.GetGrain<IBillGrain>(New.Value).ReadAfter(0)).Events[^1];
         Assert.True(BillSight.For(By.Person("ojai").Looking(), BillView.Unknown, tookOver)!.Event
             is BillEvent.TookOver { Threads: [], Followers: [] });
@@ -85,7 +96,7 @@ public abstract class RenumberingContract(string database) : IAsyncLifetime
         Assert.Equal(($"{Bill.Number}", "own taxes", false), (await WithPositions(), await ThreadsOn(Bill), await IsFresh(Bill)));
 
         await Do(staff, Old, new BillCommand.Renumber(null));
-        Assert.Equal(("Proposition 49", "own", "taxes"), (await WithPositions(), await ThreadsOn(Bill), await ThreadsOn(Old)));
+        Assert.Equal(("H.R. 49", "own", "taxes"), (await WithPositions(), await ThreadsOn(Bill), await ThreadsOn(Old)));
     }
 
     private async Task<bool> IsFresh(BillId bill) =>

@@ -67,7 +67,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(ojai);
         var other = Render<TodayPage>();
-        await Shows(other, "[aria-labelledby=conversations] .empty", "There are no discussions that you can read yet.");
+        await Shows(other, "[aria-labelledby=conversations] .empty", "Your groups have no discussions yet.");
         Assert.Empty(other.FindAll(".to-dos"));
         await SignIn(davis);
         var today = Render<TodayPage>();
@@ -112,7 +112,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         clock.Later = TimeSpan.FromDays(4);
 
         var today = Render<TodayPage>();
-        await Shows(today, "[aria-labelledby=conversations] .empty", "There are no discussions that you can read yet.");
+        await Shows(today, "[aria-labelledby=conversations] .empty", "Your groups have no discussions yet.");
         Assert.Empty(today.FindAll(".to-dos"));
     }
 

@@ -4,7 +4,6 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Bills.SomeWordFiles;
 

@@ -39,12 +39,13 @@ public sealed class LeagueStepsTests
         Assert.Empty(Done([Committee with { Standing = standing }, Board with { Standing = standing }]));
 
     [Fact]
-    public void A_committee_whose_motion_failed_is_not_said_to_have_done_nothing()
+    public void A_body_whose_motion_failed_is_not_said_to_have_done_nothing()
     {
-        var failed = PositionView.Nothing with { Words = [Committee with { Standing = ResolutionStanding.Rejected }] };
-        var step = LeagueSteps.Of(failed, discussions: 0, cities: 0)[2];
+        var failed = new[] { Committee, Board }.Select(word => word with { Standing = ResolutionStanding.Rejected });
+        var steps = LeagueSteps.Of(PositionView.Nothing with { Words = [.. failed] }, discussions: 0, cities: 0)[2..4];
 
-        Assert.Equal((TrackMark.Ended, "Failed: Support"), (step.Mark, step.Lines[0]));
+        Assert.Equal([(TrackMark.Ended, "Failed: Support"), (TrackMark.Ended, "Failed: Watch")],
+            steps.Select(step => (step.Mark, step.Lines[0])));
     }
 
     private static IEnumerable<string> Done(PositionWord[] words, int discussions = 0, int cities = 0) =>

@@ -41,12 +41,12 @@ public sealed class MeasureCardTests : PagesOnAHub
     }
 
     [Fact]
-    public async Task It_says_until_when_comments_are_taken_and_by_when_a_committee_must_have_voted()
+    public async Task It_says_until_when_comments_are_taken()
     {
         await SignIn(staff);
         var known = await Known();
 
-        await Shows(Render<MeasureCard>(p => p.Add(c => c.Bill, known)), ".vote-by p", $"Comments due {HearingWords.Due(Due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(Due))}");
+        await Shows(Render<MeasureCard>(p => p.Add(c => c.Bill, known)), ".vote-by p", $"Comments due {HearingWords.Due(Due)} ·");
     }
 
     private async Task Send(string id, BillCommand command) =>

@@ -339,7 +339,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         var clock = Render<VoteBy>(p => p.Add(x => x.Bill, rule.Id));
 
         await clock.WaitForAssertionAsync(() => Assert.Equal(
-            [$"Comments due {HearingWords.Due(due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}"],
+            [$"Comments due {HearingWords.Due(due)} ·"],
             clock.FindAll(".vote-by p").Select(Words), StringComparer.Ordinal), Patience);
     }
 

@@ -41,15 +41,14 @@ internal static class RepairRules
     /// <summary>It is the same matter under another number, so its motions stand.</summary>
     public static Decision<ThreadEvent> FollowMeasure(DiscussionThread state, ThreadCommand.FollowMeasure c, Circumstances given)
     {
-        if (ThreadRights.FollowMeasure.Against(Relations.Of(given.Actor)) is { } forbidden)
-            return forbidden;
-        if (state is DiscussionThread.Unopened)
+        // People get the same answer whether or not the thread exists.
+        if (state is DiscussionThread.Unopened || !ThreadRights.FollowMeasure.Allows(Relations.Of(given.Actor)))
             return ThreadRefusals.NoSuchThread;
         var book = ThreadDecider.BookOf(state);
         if (book.About.Bill != c.From || (c.IsReturn && book.EarlierBill != c.To))
             return Decision<ThreadEvent>.Accept();
         var (speakers, hasMajority) = given.Fact<SpeakersFact>(given.To) ?? new([], HasMajority: false);
-        return new ThreadEvent.BillSet(c.By, c.From, c.To, c.To.Number!.ToString(), speakers, hasMajority);
+        return new ThreadEvent.BillSet(c.By, c.From, c.To, c.To.Number!.ToString(), speakers, hasMajority) { IsRenumbering = !c.IsReturn };
     }
 
     public static Decision<ThreadEvent> Move(ThreadBook book, ThreadCommand.Move c, Actor.Person by, Circumstances given)

@@ -133,6 +133,9 @@ public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
     public static GroupId? PolicyCommitteeOf(string? source) =>
         source?.StartsWith(PolicyPrefix, StringComparison.Ordinal) == true ? new GroupId(source.Split(':')[1]) : null;
 
+    /// <summary>That committee's meeting.</summary>
+    public static MeetingId? PolicyMeetingOf(string? source) => PolicyCommitteeOf(source) is null ? null : new(source!.Split(':')[2]);
+
     /// <summary>Someone wrote it on an agenda, so what it recommends is staff's advice.</summary>
     public bool IsWrittenByStaff() => Source?.StartsWith(CarriedPrefix, StringComparison.Ordinal) != false;
 

@@ -131,7 +131,8 @@ internal static class AgendaRules
             return MeetingRefusals.TooManyItems;
         if (AgainstText(plan, text, given) is { } unacceptable)
             return unacceptable;
-        return new MeetingEvent.ItemAdded(ItemOf(plan.LastItem + 1, text, given) with { Source = source }, by);
+        var item = ItemOf(plan.LastItem + 1, text, given) with { Source = source };
+        return new MeetingEvent.ItemAdded(MeasureItemRules.AsAdded(item, given), by);
     }
 
     /// <summary>The items' bills and minutes, and the bills' positions as far as the door's limit leaves room for them.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
@@ -44,4 +45,8 @@ public abstract partial record MeetingCommand
     /// <summary>Puts a removed item back as it was last posted, so that it keeps its number and its notice.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.restore-item")]
     public sealed record RestoreItem(int Item) : MeetingCommand;
+
+    /// <summary>A measure on the agenda has another number; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.follow-measure")]
+    public sealed record FollowMeasure(BillId From, BillId To) : MeetingCommand;
 }

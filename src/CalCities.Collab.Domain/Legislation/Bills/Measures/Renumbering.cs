@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Threads;
 
@@ -10,9 +11,10 @@ namespace CalCities.Collab.Bills;
 public sealed record MeasureCopy(string Subject, MeasureFacts Facts, BillPlace Place, ImmutableArray<BillAction> History,
     ImmutableArray<BillVersion> Versions, ImmutableArray<MeasureFile> Files);
 
-/// <summary>The discussions and followers that the door found under the number that a measure leaves.</summary>
+/// <summary>The discussions, followers and meetings that the door found under the number that a measure leaves.</summary>
 [GenerateSerializer, Immutable, Alias("bills.attached-fact")]
-public sealed record AttachedFact(ImmutableArray<ThreadId> Threads, ImmutableArray<MemberId> Followers) : Fact;
+public sealed record AttachedFact(
+    ImmutableArray<ThreadId> Threads, ImmutableArray<MemberId> Followers, ImmutableArray<MeetingId> Meetings) : Fact;
 
 /// <summary>
 /// A measure's id is its number, so with another number, kind or session it goes on in another stream: its successor. That is a new
@@ -32,6 +34,8 @@ internal static class Renumbering
         if (c.To is not { Number: { } number } to || to == own)
             return BillRefusals.BadNewNumber;
         var target = given.Fact<BillFact>(to.Stream);
+        if (number.Kind is null && state.Number.Rules.IsBallotMeasure)
+            return BillRefusals.BallotMeasureIsNoBill;
         if (number.Kind is null && target is null)
             return BillRefusals.NoSuchBillToTie;
         if (number.Kind is not null && target is not null && target.Successor != own)
@@ -43,12 +47,12 @@ internal static class Renumbering
     {
         if (BillRights.TakeOver.Against(Relations.Of(given.Actor)) is { } refusal)
             return refusal;
-        var (threads, followers) = given.Fact<AttachedFact>(given.To) ?? new([], []);
+        var (threads, followers, meetings) = given.Fact<AttachedFact>(given.To) ?? new([], [], []);
         List<BillEvent> events = state.Number is null ? [new BillEvent.Introduced(new BillId(given.To.Key).Number!)] : [];
         // If a colleague has just entered that number, the entry keeps its details.
         if (c.Copy is { } copy && (state.Number is null || state.Successor == c.From))
             events.AddRange(Copied(state, copy, c.By));
-        return Decision<BillEvent>.Accept([.. events, new BillEvent.TookOver(c.From, c.IsUndone, threads, followers, c.By)]);
+        return Decision<BillEvent>.Accept([.. events, new BillEvent.TookOver(c.From, c.IsUndone, threads, followers, meetings, c.By)]);
     }
 
     private static MeasureCopy CopyFor(MeasureRules rules, BillView state)

@@ -23,7 +23,9 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
         foreach (var sent in thread.Submissions)
             motions.Add((sent, await debates.Reached(DebatedMotion.SourceOf(id, sent.Proposal), cancel)));
         List<MeetingView> meetings = [];
-        foreach (var meeting in await debates.MeetingsOn(head.Bill, id, head.Group, cancel))
+        var found = await Task.WhenAll(
+            thread.BillNumbers().Cast<Bills.BillId?>().DefaultIfEmpty().Select(bill => debates.MeetingsOn(bill, id, head.Group, cancel)));
+        foreach (var meeting in found.SelectMany(ids => ids).Distinct())
             meetings.Add(await reading.Meeting(meeting));
 
         var steps = OutcomeSteps.Of(thread, meetings, await reading.Position(head.Bill));
@@ -42,7 +44,7 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
          where meeting is { Plan: not null, State: not (Meeting.Adjourned or Meeting.Cancelled) }
          let plan = meeting.Plan!
          where plan.Group == thread.Head!.Group || plan.Group == GroupId.Board
-         where OutcomeSteps.ItemsOf(thread, plan)
+         where OutcomeSteps.ItemsOf(thread, plan, meetings)
              .Any(item => plan.Items.Contains(item) && (meeting.Session is not { } session || !ItemResults.IsSettled(plan, session, item)))
          orderby plan.Starts
          select new ThreadLine(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",

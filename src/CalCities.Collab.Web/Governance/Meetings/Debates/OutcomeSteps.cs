@@ -36,10 +36,19 @@ internal static class OutcomeSteps
         return [.. steps];
     }
 
-    /// <summary>The items on the thread's bill or, without one, those with its motions.</summary>
-    public static IEnumerable<AgendaItem> ItemsOf(ThreadView thread, MeetingPlan plan) =>
-        plan.Items.Concat(plan.Tabled.Select(tabled => tabled.Item))
-            .Where(item => thread.Head!.Bill is { } bill ? item.Text.Bill == bill : MotionsOf(thread, item).Any());
+    /// <summary>The items on the thread's bill or, without one, those with its motions and those that took them to the Board.</summary>
+    public static IEnumerable<AgendaItem> ItemsOf(ThreadView thread, MeetingPlan plan, IReadOnlyList<MeetingView> meetings)
+    {
+        var items = plan.Items.Concat(plan.Tabled.Select(tabled => tabled.Item));
+        if (thread.Head!.Bill is not null)
+            return items.Where(item => thread.BillNumbers().Any(bill => bill == item.Text.Bill));
+        var sentOn = from meeting in meetings
+                     from done in meeting.Session?.Results ?? []
+                     where done.Motion.Item is { } number && meeting.Plan!.Find(number) is { } own && MotionsOf(thread, own).Any()
+                     select AgendaItem.PolicySource(meeting.Plan!.Group, meeting.Meeting, done.Motion.Motion,
+                         done.Motion.Words.Policy is null ? done.Motion.Item!.Value : 0);
+        return items.Where(item => MotionsOf(thread, item).Any() || sentOn.Contains(item.Source, StringComparer.Ordinal));
+    }
 
     private static IEnumerable<DebatedMotion> MotionsOf(ThreadView thread, AgendaItem item) =>
         item.Text.Motions().Where(motion => motion.Thread == thread.Id);
@@ -48,7 +57,7 @@ internal static class OutcomeSteps
         ThreadView thread, IReadOnlyList<MeetingView> meetings, PositionView position, GroupId body) =>
         from meeting in meetings
         where meeting.Plan?.Group == body && meeting.Session is not null
-        from item in ItemsOf(thread, meeting.Plan!)
+        from item in ItemsOf(thread, meeting.Plan!, meetings)
         from result in ItemResults.Of(meeting.Session!, item)
         orderby result.Vote
         select (result.At, StepOf(thread, meeting, item, result, position));
@@ -61,7 +70,11 @@ internal static class OutcomeSteps
             : Did(plan.GroupName, result.Kind != ItemResultKind.Failed, meeting.Session!.Power, result.Words);
         var isInForce = result.Kind == ItemResultKind.Adopted && position.InForce is { By: { } by } word
             && by.Meeting == meeting.Meeting && by.Item == item.Item && word.Words == result.Words;
-        string?[] notes = [plan.Group == thread.Head!.Group ? Compared(thread, item, result) : null, InForce(position, isInForce)];
+        string?[] notes =
+        [
+            plan.Group == thread.Head!.Group ? Compared(thread, item, result) : null, InForce(position, isInForce),
+            result.Why.FailedDespiteMajority ? $"It needed {result.Why.Rule.Threshold.Words}." : null,
+        ];
         return new(heading, $"“{result.Words.InWords()}”", $"{California.Date(result.At)}: {CountOf(result)}",
             $"/meetings/{meeting.Meeting}/record", [.. notes.OfType<string>()]);
     }

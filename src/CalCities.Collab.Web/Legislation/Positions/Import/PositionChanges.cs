@@ -107,8 +107,10 @@ internal sealed class PositionChanges(PositionCells cells, RosterFindings findin
             findings.Note("The condition is missing, and the bill’s page will say so. You can import a Condition column later.", line);
         if (past.Day is null)
             findings.Note("There is no date, so the position counts from today and for the bill’s latest text.", line);
-        if (BillStatus.Of(bill.Bill).HasEnded)
-            findings.Note("The bill or its session has ended. Public pages leave out a position dated after a bill’s outcome.", line);
+        if (BillStatus.Of(bill.Bill).State == BillState.SessionEnded)
+            findings.Note("The bill’s session has ended.", line);
+        else if (BillStatus.Of(bill.Bill).HasEnded)
+            findings.Note("The bill has ended. Public pages leave out a position dated after its outcome.", line);
         else if (FreshnessOf.Print(ImportRules.PrintOn(day, prints), prints) != Freshness.Fresh)
             findings.Note("The bill’s text is newer than the position. Letters and alerts wait until the position is confirmed.", line);
     }

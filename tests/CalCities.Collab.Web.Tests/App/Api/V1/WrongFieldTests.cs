@@ -31,7 +31,7 @@ public sealed class WrongFieldTests
     public void A_kind_of_another_address_is_answered_with_those_of_this_one() => Assert.Equal(
         new("kind",
             "\"kind\" must be one of bills.add-version, bills.check-deadlines, bills.describe, bills.end-session, bills.enter, "
-            + "bills.note, bills.observe, bills.rule-on-rewrite."),
+            + "bills.note, bills.observe, bills.renumber, bills.rule-on-rewrite, bills.take-over."),
         In<BillCommand>(Post));
 
     [Fact]

@@ -2,17 +2,19 @@ using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
 using CalCities.Collab.Today;
 using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A position is taken by the usual rules, and its measure turns out to be a proposition.</summary>
-public sealed class BallotMeasureToDoTests : PagesOnAHub
+public sealed class RenumberedMeasureTests : PagesOnAHub
 {
     private static readonly BillId Item = new("202520260ITEM1");
     private static readonly MotionWords Oppose = new(Position.Oppose, "", "");
@@ -36,6 +38,22 @@ public sealed class BallotMeasureToDoTests : PagesOnAHub
         await Says("It was adopted 3–2, and needs at least two thirds of the members present.");
 
         Task Says(string text) => list.WaitForAssertionAsync(() => Assert.Contains(text, list.Markup, StringComparison.Ordinal), Patience);
+    }
+
+    [Fact]
+    public async Task Its_discussion_keeps_the_vote_that_was_taken_under_the_old_number()
+    {
+        var thread = new ThreadId("taxes");
+        await Send(staff, Item, new BillCommand.Enter(Item.Number!, "Local taxes", new("Proponents", "", null, "")));
+        await BoardVotesThreeToTwo();
+        await Send(staff, thread, new ThreadCommand.Open(GroupId.Board, Item, "Taxes", Readers.AllMembers));
+
+        await Send(staff, Item, new BillCommand.Renumber(new("202520260PROP999")));
+        await Hub.CaughtUp();
+
+        var trail = await DebateTrail.Read(Services.GetRequiredService<LiveTopics>(), Hub.Services.GetRequiredService<DebateQueries>(),
+            Hub.Services.GetRequiredService<MeetingQueries>(), thread, Xunit.TestContext.Current.CancellationToken);
+        Assert.Equal("“Oppose”", Assert.Single(trail.Steps).Words);
     }
 
     private async Task BoardVotesThreeToTwo()
