@@ -57,8 +57,12 @@ internal static class ThreadFold
             ThreadEvent.Retitled e => book with { About = book.About with { Title = e.Title } },
             ThreadEvent.ReadersSet { Readers: var to } =>
                 book with { About = book.About with { Readers = to }, MayWiden = to == Readers.GroupOnly },
-        ThreadEvent.BillSet e =>
-            book with { About = book.About with { Bill = e.Bill }, ProposalsBeforeBill = book.Proposals.Length, EarlierBill = e.Before },
+            ThreadEvent.BillSet e => book with
+            {
+                About = book.About with { Bill = e.Bill },
+                ProposalsBeforeBill = book.Proposals.Length,
+                EarlierBill = e.Before,
+            },
             ThreadEvent.Moved e => book with { About = book.About with { Group = e.Group } },
             ThreadEvent.Closed => book with { ClosedBy = by },
             ThreadEvent.DuplicateMarked => book with { About = book.About with { IsDuplicate = true } },

@@ -16,7 +16,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>A position is taken by the usual rules, and its measure turns out to be a proposition.</summary>
 public sealed class RenumberedMeasureTests : PagesOnAHub
 {
-    private static readonly BillId Item = new("202520260ITEM1");
+    private static readonly BillId Item = new("202520260ITEM1"), Proposition = new("202520260PROP999");
     private static readonly MotionWords Oppose = new(Position.Oppose, "", "");
     private MemberId staff;
 
@@ -27,13 +27,15 @@ public sealed class RenumberedMeasureTests : PagesOnAHub
     {
         await Send(staff, Item, new BillCommand.Enter(Item.Number!, "Local taxes", new("Proponents", "", null, "")));
         await Send(staff, PositionId.Of(Item), new PositionCommand.TakeUnderPolicy(Oppose, "Local revenue"));
-        await Send(staff, Item, new BillCommand.Renumber(new("202520260PROP999")));
+        await Send(staff, Item, new BillCommand.Renumber(Proposition));
         await SignIn(staff);
         var list = Render<ToDoList>();
         await Says("Proposition 999 lacks the vote for a ballot measure");
         await Says("Staff took the position alone.");
 
+        await Send(staff, Proposition, new BillCommand.Renumber(Item));
         await BoardVotesThreeToTwo();
+        await Send(staff, Item, new BillCommand.Renumber(Proposition));
 
         await Says("It was adopted 3–2, and needs at least two thirds of the members present.");
 
@@ -48,7 +50,7 @@ public sealed class RenumberedMeasureTests : PagesOnAHub
         await BoardVotesThreeToTwo();
         await Send(staff, thread, new ThreadCommand.Open(GroupId.Board, Item, "Taxes", Readers.AllMembers));
 
-        await Send(staff, Item, new BillCommand.Renumber(new("202520260PROP999")));
+        await Send(staff, Item, new BillCommand.Renumber(Proposition));
         await Hub.CaughtUp();
 
         var trail = await DebateTrail.Read(Services.GetRequiredService<LiveTopics>(), Hub.Services.GetRequiredService<DebateQueries>(),
