@@ -9,7 +9,8 @@ public static class AlertRefusals
     public static readonly Refusal NotAsked = new("NotAsked", "This alert wasn't sent to you. Tell league staff what you did in the bill's discussion.");
     public static readonly Refusal NothingInForce = new("NothingInForce", "An action alert needs a league position, and this bill has none. The Board decides, or staff take a position under existing policy.");
     public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No. Ask the chair to reopen it for the next agenda; send an alert once the Board decides.");
-    public static readonly Refusal Stale = new("Stale", "The bill was amended after the position was taken. Confirm on the bill's page that it still applies, then send the alert.");
+    public static readonly Refusal Stale = new("Stale",
+        "The position was taken on an earlier text. Confirm on the bill's page that it still applies, then send the alert.");
     public static readonly Refusal OnBallot = new("OnBallot",
         "This is a ballot measure. Public resources may not be used to urge a vote on it (Government Code 54964), "
         + "so no alert can be sent.");

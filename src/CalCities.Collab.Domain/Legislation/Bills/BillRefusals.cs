@@ -40,7 +40,7 @@ public static class BillRefusals
         $"Give the name and address in up to {BillDecider.MaxRecipientLines} lines of {BillDecider.MaxRecipientLineLength} characters.");
     public static readonly Refusal BadNewNumber = new("BadNewNumber", "Choose another kind, session or number, from 1 to 99999.");
     public static readonly Refusal BallotMeasureIsNoBill = new("BallotMeasureIsNoBill",
-        "A ballot measure can’t be tied to a bill, which would open letters on it. If it is no ballot measure, change its kind first.");
+        "A ballot measure can’t be tied to a bill, which would open letters on it. If its kind is wrong, change that first.");
     public static readonly Refusal NoSuchBillToTie = new("NoSuchBillToTie",
         "The hub has no such bill of the Legislature. Check the number, or try again after the next import.");
 

@@ -18,7 +18,7 @@ internal sealed class BallotMeasureToDos(PositionQueries positions) : IToDoSourc
                 || await Shortfall(page, word) is not { } shortfall)
                 continue;
             yield return new(FormattableString.Invariant($"ballot-measure/{bill}/{word.Said}"),
-                $"{view.Number} lacks the vote for a ballot measure", $"{shortfall} It stands until the Board decides again.",
+                $"The position on {view.Number} didn’t get the required vote", $"{shortfall} It stands until the Board decides again.",
                 "See the position", $"/bills/{bill}?tab=positions")
             {
                 Bill = bill,

@@ -42,7 +42,8 @@ internal sealed class LeagueBills(
     public async Task<List<LeagueBill>> OfSession(string years, Viewer? viewer, CancellationToken cancel)
     {
         var ids = (await hearings.TrackedByLeague(years, cancel)).Union((await areas.OfSession(years, cancel)).Keys);
-        return [.. (await Read(ids, viewer, cancel)).Where(bill => !bill.IsBlank).OrderBy(bill => bill.Number, BillNumber.Order)];
+        var bills = (await Read(ids, viewer, cancel)).Where(bill => bill is { IsBlank: false, Bill.Successor: null });
+        return [.. bills.OrderBy(bill => bill.Number, BillNumber.Order)];
     }
 
     public async Task<List<LeagueBill>> Read(IEnumerable<BillId> ids, Viewer? viewer, CancellationToken cancel)

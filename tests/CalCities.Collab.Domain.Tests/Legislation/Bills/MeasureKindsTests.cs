@@ -94,6 +94,24 @@ public sealed class MeasureKindsTests
             .ThenRefused(PositionRefusals.FailedThatDay);
     }
 
+    [Fact]
+    public void A_stage_and_deadline_that_another_kind_cannot_have_are_back_after_an_undo()
+    {
+        var facts = Facts with { Stage = MeasureStage.Proposed };
+        var item = Entered("ITEM").When(new BillCommand.Describe("Packaging", facts), Staff).After;
+
+        (item, var initiative) = Renumbered(item, new(new BillId("202520260INIT1").Stream));
+        Assert.Equal(facts with { Stage = null, CommentsDue = null }, initiative.State.Facts);
+
+        Assert.Equal(facts, Renumbered(initiative.Knowing(item.Stream, BillDecider.Tell(item.State)!), item).To.State.Facts);
+
+        static (FakeBill From, FakeBill To) Renumbered(FakeBill from, FakeBill to)
+        {
+            var left = from.When(new BillCommand.Renumber(new(to.Stream.Key)), Staff).After;
+            return (left, to.When(TakeOverWhenRenumbered.When(left.Log[^1]).Single().Command, By.Rule).After);
+        }
+    }
+
     private static FakeBill Entered(string type)
     {
         var number = new BillNumber("20252026", 0, type, 1);

@@ -52,6 +52,18 @@ public sealed class PolicyBookPagesTests(SmallLeague league) : IClassFixture<Sma
     }
 
     [Fact]
+    public async Task Lines_that_are_left_out_are_listed_even_if_the_first_preview_was_refused()
+    {
+        const string Footer = "3 League of California Cities";
+        var refused = await Preview(new string('a', DocumentDecider.MaxTitleLength + 1), ("text", $"Works\n- {Roads}\n{Footer}"));
+        Assert.Single(refused.Errors());
+
+        var preview = await Staff.Press(refused, "Preview", ("title", "Second try"));
+
+        Assert.Contains(Footer, preview.Says("details li"), StringComparer.Ordinal);
+    }
+
+    [Fact]
     public async Task A_vote_during_an_import_is_shown_and_is_replaced_only_when_staff_confirm_it()
     {
         await Staff.Press(await Preview("Raced", ("text", Roads)), "Publish this edition");

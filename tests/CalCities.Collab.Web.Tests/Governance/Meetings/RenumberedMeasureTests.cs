@@ -30,7 +30,7 @@ public sealed class RenumberedMeasureTests : PagesOnAHub
         await Send(staff, Item, new BillCommand.Renumber(Proposition));
         await SignIn(staff);
         var list = Render<ToDoList>();
-        await Says("Proposition 999 lacks the vote for a ballot measure");
+        await Says("The position on Proposition 999");
         await Says("Staff took the position alone.");
 
         await Send(staff, Proposition, new BillCommand.Renumber(Item));

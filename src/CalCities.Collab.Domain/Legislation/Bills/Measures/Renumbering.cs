@@ -40,7 +40,7 @@ internal static class Renumbering
             return BillRefusals.NoSuchBillToTie;
         if (number.Kind is not null && target is not null && target.Successor != own)
             return BillRefusals.EnteredAlready;
-        return new BillEvent.Renumbered(to, number.Kind is null ? null : CopyFor(number.Rules, state), by);
+        return new BillEvent.Renumbered(to, number.Kind is null ? null : CopyOf(state), by);
     }
 
     public static Decision<BillEvent> TakeOver(BillView state, BillCommand.TakeOver c, Circumstances given)
@@ -48,23 +48,26 @@ internal static class Renumbering
         if (BillRights.TakeOver.Against(Relations.Of(given.Actor)) is { } refusal)
             return refusal;
         var (threads, followers, meetings) = given.Fact<AttachedFact>(given.To) ?? new([], [], []);
-        List<BillEvent> events = state.Number is null ? [new BillEvent.Introduced(new BillId(given.To.Key).Number!)] : [];
+        var number = new BillId(given.To.Key).Number!;
+        List<BillEvent> events = state.Number is null ? [new BillEvent.Introduced(number)] : [];
         // If a colleague has just entered that number, the entry keeps its details.
         if (c.Copy is { } copy && (state.Number is null || state.Successor == c.From))
-            events.AddRange(Copied(state, copy, c.By));
+            events.AddRange(Copied(state, copy with { Facts = Fitted(copy.Facts, c.From.Number!.Rules, number.Rules, state.Facts) }, c.By));
         return Decision<BillEvent>.Accept([.. events, new BillEvent.TookOver(c.From, c.IsUndone, threads, followers, meetings, c.By)]);
     }
 
-    private static MeasureCopy CopyFor(MeasureRules rules, BillView state)
+    private static MeasureCopy CopyOf(BillView state) => new(state.Subject, state.Facts!, state.Place!, state.History, state.Versions,
+        [.. state.Versions.Select(version => state.Files[version.Id])]);
+
+    /// <summary>A stage or deadline that doesn't fit the other kind stays behind, and is there again if the change is undone.</summary>
+    private static MeasureFacts Fitted(MeasureFacts facts, MeasureRules from, MeasureRules to, MeasureFacts? earlier)
     {
-        var facts = state.Facts!;
-        if (facts.Stage is { } stage && !rules.Stages.Contains(stage))
-            facts = facts with { Stage = null };
-        // A deadline for signatures is none for anything else.
-        if ((rules.Kind == MeasureKind.Initiative) != (state.Number!.Kind == MeasureKind.Initiative))
-            facts = facts with { CommentsDue = null };
-        return new(state.Subject, facts, state.Place!, state.History, state.Versions,
-            [.. state.Versions.Select(version => state.Files[version.Id])]);
+        if (facts.Stage is not { } stage || !to.Stages.Contains(stage))
+            facts = facts with { Stage = earlier?.Stage is { } own && !from.Stages.Contains(own) ? own : null };
+        // An initiative's deadline is for signatures, which no other kind has.
+        if ((from.Kind == MeasureKind.Initiative) != (to.Kind == MeasureKind.Initiative))
+            facts = facts with { CommentsDue = earlier?.CommentsDue };
+        return facts;
     }
 
     /// <summary>Versions keep their ids, so that a position stays bound to the text that it was taken on.</summary>
