@@ -25,6 +25,7 @@ internal static class BillFileColumns
         },
         new("note", "Note", "", "", "notes", "notes 1", "comment", "comments", "our notes", "staff notes", "remarks"),
         new("position", "Our position", "", "", "city position", "city’s position", "council position", "stance"),
+        new("owner", "Owner", "", ""),
     ]);
 
     /// <summary>Several columns of tags or of notes are joined. Of any other kind there is one.</summary>

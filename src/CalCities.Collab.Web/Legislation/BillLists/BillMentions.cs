@@ -27,6 +27,8 @@ internal sealed record BillMention(int Line, string Written, int Number, Spelled
     public string Note { get; init; } = "";
     public string Position { get; init; } = "";
 
+    public string Owner { get; init; } = "";
+
     public bool CanMean(BillNumber bill) =>
         bill.Number == Number
         && (Year is not { } year || bill.Years.StartsWith(year.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal))
@@ -137,6 +139,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             Tags = Cell("tags"),
             Note = Cell("note"),
             Position = PlainText.Line(Cell("position")),
+            Owner = PlainText.Line(Cell("owner")),
         });
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
 using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.BillLists;
@@ -13,15 +14,23 @@ internal sealed class BillsToAdd
 
     private readonly RosterFindings findings;
     private readonly bool isCounted;
-    private readonly List<(NewBill Bill, string Words)> added = [];
+    private readonly List<(NewBill Bill, MemberId? Owner, string Words)> added = [];
     private readonly List<string> listed = [], repeated = [];
     private readonly MentionedBills matches;
+    private RosterOption[] people = [];
     private int total;
 
     private BillsToAdd(RosterFindings findings, bool isCounted, MentionedBills matches) =>
         (this.findings, this.isCounted, this.matches) = (findings, isCounted, matches);
 
     public ImmutableArray<NewBill> Bills => [.. added.Select(one => one.Bill)];
+
+    /// <summary>What gives the bills their owners, once they are on the list.</summary>
+    public IEnumerable<BillListCommand> Assignments =>
+        from one in added
+        where one.Owner is not null
+        group one.Bill.Bill by one.Owner into owned
+        select new BillListCommand.Edit([.. owned]) { Owner = new(owned.Key) };
 
     public IReadOnlyList<string> New => added.ConvertAll(one => one.Words);
     public IReadOnlyList<string> AlreadyListed => listed;
@@ -47,9 +56,14 @@ internal sealed class BillsToAdd
 
     /// <param name="isCounted">The person's notes and positions are counted one at a time, so those of a file are left out.</param>
     public static BillsToAdd Of(
-        ImmutableArray<BillMention> mentions, IEnumerable<BillOutline> known, BillListView list, bool isCounted, RosterFindings findings)
+        ImmutableArray<BillMention> mentions, IEnumerable<BillOutline> known, BillListView list, bool isCounted, RosterFindings findings,
+        params IEnumerable<(MemberId Member, string Name)> owners)
     {
-        var plan = new BillsToAdd(findings, isCounted, new(mentions, known, findings)) { total = mentions.Length };
+        var plan = new BillsToAdd(findings, isCounted, new(mentions, known, findings))
+        {
+            total = mentions.Length,
+            people = [.. owners.Select(owner => new RosterOption(owner.Member.Value, owner.Name))],
+        };
         Dictionary<BillId, int> firstLines = [];
         foreach (var (mention, bill) in plan.matches.Found)
         {
@@ -84,12 +98,25 @@ internal sealed class BillsToAdd
             findings.Problem(mention.Line, null, BillListRefusals.BadTags.Sentence);
         if (one.Note.Length > BillListDecider.MaxNoteLength)
             findings.Problem(mention.Line, null, BillListRefusals.NoteTooLong.Sentence);
+        var owner = OwnerOf(mention);
         string?[] words =
         [
-            Describe(bill), one.Position is { } position ? MotionText.Of(position) : null,
+            Describe(bill), one.Position is { } position ? MotionText.Of(position) : null, owner is null ? null : $"Owner: {owner.Words}",
             one.Tags.IsEmpty ? null : $"Tags: {ListTags.Write(one.Tags)}", one.Note == "" ? null : $"Note: {BillColumns.Start(one.Note)}",
         ];
-        added.Add((one, string.Join(" · ", words.OfType<string>())));
+        added.Add((one, owner is null ? null : new MemberId(owner.Value), string.Join(" · ", words.OfType<string>())));
+    }
+
+    private RosterOption? OwnerOf(BillMention mention)
+    {
+        if (mention.Owner == "")
+            return null;
+        if (Array.FindAll(people, person => TypedName.Key(person.Words) == TypedName.Key(mention.Owner)) is [var named])
+            return named;
+        var question = new RosterQuestion(
+            $"owner {mention.Owner}", $"Who is the owner “{BillColumns.Start(mention.Owner)}”?", [.. people, new(None, "Nobody")]);
+        var answer = findings.Ask(question, mention.Line);
+        return Array.Find(people, person => person.Value == answer);
     }
 
     private Position? PositionOf(BillMention mention)

@@ -136,6 +136,27 @@ public sealed class AlertsPageTests : PagesOnAHub
         Assert.Equal("Call your senator.", page.Find("#ask-what").GetAttribute("value"));
     }
 
+    [Fact]
+    public async Task Staff_are_warned_of_an_alert_that_is_due_after_the_comments_and_move_its_deadline()
+    {
+        var (rule, today) = (new BillId("202520260RULE1"), California.Day(TestClock.Now));
+        var (early, closes) = (today.AddDays(5), California.At(today.AddDays(10), new(17, 0)));
+        await Act(staff, rule, new BillCommand.Enter(rule.Number!, "Packaging", new("CalRecycle", "", closes, "")));
+        await Act(staff, PositionId.Of(rule), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "Waste, p. 2"));
+        await Act(staff, AlertId.Of(rule), new AlertCommand.Call("Write.", closes.AddDays(1), ["Davis"], [new(davis, "")]));
+        await SignIn(staff);
+        var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, rule.Value));
+        const string Form = "form[aria-label='Change when alert 1 is due']";
+        await Shows(page, $"{Form} .warns", $"That is too late: comments are due {California.DateAndTime(closes)}");
+
+        await Type(page, "#due-day-1", early.ToString("O", System.Globalization.CultureInfo.InvariantCulture));
+        await page.InvokeAsync(() => page.Find(Form).SubmitAsync());
+
+        await Shows(page, $"{Form} .warns");
+        await page.WaitForAssertionAsync(
+            () => Assert.Equal(early, California.Day(page.FindComponent<ChangeAlertDeadline>().Instance.Alert.Due)), Patience);
+    }
+
     private async Task Register(string name, string county, GroupId division)
     {
         var city = CityId.OfName(name);

@@ -4,6 +4,7 @@ using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -12,12 +13,12 @@ namespace CalCities.Collab.Meetings;
 using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
 
 /// <summary>Picking people, amending by editing the words, and the voice vote.</summary>
-public sealed partial class RoomTests
+public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
 {
-    public RoomTests()
+    public RoomTests(EmptyDatabase empty)
     {
         Services.AddSingleton<TimeProvider>(clock);
-        ComponentFactories.AddStub<Library.PolicyFields>();   // it reads the hub's library
+        Services.AddSingleton(new Library.LibraryQueries(empty.Database));
     }
 
     private static readonly string[] PickedCities = ["Davis", "Fremont", "Fresno", "Malibu", "San José", "San Juan Bautista", "Yreka"];

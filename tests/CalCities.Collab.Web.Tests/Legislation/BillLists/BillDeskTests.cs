@@ -62,6 +62,25 @@ public sealed class BillDeskTests : PagesOnAHub
         await Shows(desk, "tbody tr", "Select AB 12 AB 12 2027–28 trees Edit", "Select AB 9001 AB 9001 2025–26 trees Edit");
     }
 
+    [Theory]
+    [InlineData("Analyst, Davis", false)]
+    [InlineData("Our analyst", true)]
+    public async Task An_owner_comes_in_by_the_name_that_an_export_gives_and_another_name_is_asked_about(string owner, bool isAsked)
+    {
+        await Do(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
+        await Hub.CaughtUp();
+        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "owner"));
+        await desk.WaitForAssertionAsync(() => Assert.NotEmpty(desk.FindComponent<AddBills>().Instance.Owners), Patience);
+
+        await desk.InvokeAsync(() => desk.Find("#numbers").ChangeAsync($"Bill\tSession\tOwner\nAB 12\t2027–28\t{owner}"));
+        await desk.InvokeAsync(() => desk.Find("form[aria-label='Add bills']").SubmitAsync());
+        if (isAsked)
+            await desk.InvokeAsync(() => desk.Find("#question-0").ChangeAsync(analyst.Value));
+        await desk.InvokeAsync(() => desk.Find("form[aria-label='Bills to add']").SubmitAsync());
+
+        await Shows(desk, "tbody tr", "Select AB 12 AB 12 Analyst, Davis Edit");
+    }
+
     private static async Task Press(IRenderedComponent<BillDesk> desk, string selector)
     {
         await desk.WaitForElementAsync(selector, Patience);

@@ -154,6 +154,21 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
             + "of the Civil Code. Uncodified sections went from 1 to 3.", CodeWords.Brief(changes));
     }
 
+    [Fact]
+    public async Task A_rulemaking_is_reported_with_its_comment_deadline_and_not_with_its_agency_as_a_status()
+    {
+        var (analyst, list) = await ListOf("Lodi", Numbered(71));
+        var (rule, due) = (new BillId("202520260RULE1"), California.At(California.Day(TestClock.Now).AddDays(20), new(17, 0)));
+        var staff = await Host.Join("regulatory-staff", "Staff", null, Duty.Staff);
+        await By(staff, rule, new BillCommand.Enter(rule.Number!, "Packaging", new("CalRecycle", "", due, "")));
+        await By(analyst, list, new BillListCommand.Add([new(rule)]));
+        using var browser = await Host.Browser(analyst);
+
+        var row = (await Lines(browser, $"?list={list}{April}")).SkipWhile(line => line != "Rulemaking 1").Take(5);
+
+        Assert.Equal(["Rulemaking 1", "Packaging", "Not set", "None taken", $"Under way, comments due {California.Date(due)}"], row);
+    }
+
     private static Uri Address(string rest) => new(ReportRequest.Path + rest, UriKind.Relative);
 
     private static async Task<string[]> Lines(HttpClient browser, string query)
