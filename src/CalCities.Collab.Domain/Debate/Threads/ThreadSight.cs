@@ -31,6 +31,8 @@ public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
     {
         if (!MayRead(viewer, view) || view.Covering(recorded.Event) is not null)
             return null;
+        if (view.Withholding.Redacted(recorded.Event) is { } redacted)
+            recorded = recorded with { Event = redacted };
         var isOwn = recorded.Actor.Member == viewer.Member;
         return isOwn || KeepsRecord(viewer, view) || IsShown(viewer, view, recorded) ? recorded : null;
     }

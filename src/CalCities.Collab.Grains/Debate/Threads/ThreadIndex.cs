@@ -99,6 +99,7 @@ internal sealed class ThreadIndex : IIndex
                 break;
             case ThreadEvent.FileErased e:
                 StoredCopies.DeleteFile(batch, new(thread), e.Hash);
+                StoredCopies.DeleteEmail(batch, e.Post);   // it names the file
                 return;
 
             case ThreadEvent.Retitled e:

@@ -54,7 +54,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
                 await foreach (var kept in Theirs(stream))
                 {
                     events++;
-                    WriteEvent(json, kept, told, thread?.Covering(kept.Recorded.Event));
+                    WriteEvent(json, thread?.Redacted(kept) ?? kept, told, thread?.Covering(kept.Recorded.Event));
                     await json.FlushAsync(cancel);
                 }
             }
@@ -81,7 +81,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         // Only words that the reader may know are searched, or trying subjects would reveal the others. An agenda is every member's.
         async Task<bool> IsOnSubject(StreamId stream, ThreadRecord? thread) => limits.Subject.Length == 0
             || limits.IsNamedIn(thread?.Subject ?? stream.Key)
-            || await TheirsOfAnyDay(stream).AnyAsync(
+            || await TheirsOfAnyDay(stream).Select(kept => thread?.Redacted(kept) ?? kept).AnyAsync(
                 kept => thread?.Covering(kept.Recorded.Event) is null && limits.IsNamedInEvent(kept.Body), cancel)
             || (stream.Type == "meeting" && await records.Events(stream, head, cancel)
                 .AnyAsync(kept => IsOfAgenda(kept.Recorded.Event) && limits.IsNamedInEvent(kept.Body), cancel));

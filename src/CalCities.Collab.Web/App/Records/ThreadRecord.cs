@@ -30,6 +30,11 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
     /// <summary>Why an event's words are left out, if they are.</summary>
     public Withheld? Covering(object happened) => withholding.Covering(happened, motionSources.GetValueOrDefault);
 
+    /// <summary>An event without the names of erased files.</summary>
+    public KeptEvent Redacted(KeptEvent kept) => withholding.Redacted(kept.Recorded.Event) is { } redacted
+        ? new(kept.Recorded with { Event = redacted }, kept.Kind, Kinds.Write(redacted))
+        : kept;
+
     /// <summary>"2026-11-23 What we recommend (ab12).md": letters and digits alone, whatever the title holds.</summary>
     public string FileName(StreamId stream)
     {
@@ -135,6 +140,8 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         }
     }
 
+    private string NameOf(Attachment file) => withholding.Files.ContainsKey(file.Hash) ? "a file" : Line(file.Name);
+
     private async Task<string> WordsOf(Passage passage)
     {
         var text = await files.ReadBillText(passage.Text, CancellationToken.None) is { } stored ? new BillParagraphs(stored) : null;
@@ -159,7 +166,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.Edited e => $"Edited post {Named(e.Post)}",
         ThreadEvent.Withdrawn e => $"Withdrew post {Named(e.Post)}",
         ThreadEvent.AttachmentRemoved e =>
-            $"Removed {Line(posts[e.Post.Value].Files.First(file => file.Hash == e.Hash).Name)} from post {Named(e.Post)}",
+            $"Removed {NameOf(posts[e.Post.Value].Files.First(file => file.Hash == e.Hash))} from post {Named(e.Post)}",
         ThreadEvent.Agreed e => $"Agreed with {OfAnother(e.Post)}",
         ThreadEvent.AgreementTakenBack e => $"Took back the agreement with {OfAnother(e.Post)}",
         ThreadEvent.Closed => "Closed the thread",
@@ -205,7 +212,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                 var where = withholding.Files.GetValueOrDefault(file.Hash) is { } erased ? $"erased {Line(erased.InWords())}"
                     : Covering(posted) is not null ? "withheld with the post"
                     : $"in the hub at {AttachmentFiles.AddressOf(thread, posted.Post, file)}";
-                yield return $"Attached {Line(file.Name)} ({FileFormats.Describe(file.Format, file.Length)}), {where}";
+                yield return $"Attached {NameOf(file)} ({FileFormats.Describe(file.Format, file.Length)}), {where}";
             }
 
             if (posted.Stance is not Stance.None)

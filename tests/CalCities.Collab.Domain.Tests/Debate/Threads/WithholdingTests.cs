@@ -45,6 +45,20 @@ public sealed class WithholdingTests
             new ThreadEvent.FileErased(Second, Memo.Hash, Line(Clerk), Line(Chair), Reason));
 
     [Fact]
+    public void Nobody_is_handed_an_erased_file_s_name_in_a_view_or_an_event()
+    {
+        var whole = Confirmed.View();
+
+        Assert.All(Everyone.Select(Viewer), viewer =>
+        {
+            var events = Confirmed.Log.Select(recorded => ThreadSight.For(viewer, whole, recorded)?.Event).OfType<ThreadEvent.Posted>();
+            var files = events.SelectMany(posted => posted.Attachments ?? [])
+                .Concat(ThreadSight.For(viewer, whole)!.Posts.SelectMany(post => post.Attachments));
+            Assert.Equal([Memo with { Name = Attachment.ErasedName }], files.Distinct());
+        });
+    }
+
+    [Fact]
     public void Only_league_staff_and_the_league_s_clerk_confirm_and_never_their_own_request()
     {
         Assert.Equal(["staff", "clerk", "staff-with-a-seat"],

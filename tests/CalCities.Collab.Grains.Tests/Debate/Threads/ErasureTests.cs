@@ -66,6 +66,7 @@ public sealed class ErasureTests
             Assert.Empty(await TablesWith(hub, InFile));
             Assert.Empty(await TablesWith(hub, InEmail));
             Assert.Equal(["events"], await TablesWith(hub, InPost));
+            Assert.Equal(["events"], await TablesWith(hub, "memo.pdf"));
 
             async Task Send(MemberId by, ThreadCommand command)
             {

@@ -39,10 +39,29 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         {
             Assert.DoesNotContain("zymurgy", shown, StringComparison.Ordinal);
             Assert.Matches("ithheld on [^:]+ by Mayor, Lodi and Staff: Privileged", shown);
-            Assert.Matches("memo.pdf.* erased on [^:]+: Privileged", shown);
+            Assert.Matches("[Aa] file .*erased on [^:]+: Privileged", shown);
         }
 
         Assert.DoesNotContain("## Post", await Record(own, ("subject", "zymurgy")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_erased_file_loses_its_name_on_the_page_and_in_the_record_while_its_post_stands()
+    {
+        var (thread, author, file) = await Posted("erased", Readers.GroupOnly, "See the attached.");
+        using HttpClient own = await league.Host.Browser(author), staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        var address = WithholdPage.AddressOf(thread, Post);
+
+        await own.Press(await own.Read(address), "Send the request", ("reason", "Privileged"), ("files", file.Hash));
+        await staff.Press(await staff.Read(address), "Confirm and erase for good");
+
+        foreach (var shown in new[] { await Text(own, $"/threads/{thread}"), await Text(staff, address), await Record(own) })
+        {
+            Assert.Contains("See the attached.", shown, StringComparison.Ordinal);
+            Assert.DoesNotContain(file.Name, shown, StringComparison.Ordinal);
+        }
+
+        Assert.DoesNotContain("## Post", await Record(own, ("subject", file.Name)), StringComparison.Ordinal);
     }
 
     [Fact]

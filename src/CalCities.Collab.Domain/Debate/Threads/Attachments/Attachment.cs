@@ -14,4 +14,7 @@ public sealed record Attachment(string Hash, string Name, FileFormat Format, lon
 
     /// <summary>The list stays shorter than a post on a phone.</summary>
     public const int MaxPerPost = 5;
+
+    /// <summary>What an erased file is called. Its own name can say as much as its content.</summary>
+    public const string ErasedName = "A file";
 }

@@ -71,7 +71,12 @@ public sealed partial record ThreadView
                 return view.With(id, _ => released);
             default:
                 var hash = ((ThreadEvent.FileErased)recorded.Event).Hash;
-                return view.With(id, _ => post with { ErasedAttachments = post.ErasedAttachments.SetItem(hash, state.Files[hash]) });
+                var requested = RequestedFiles.ToImmutableDictionary(one => one.Key, one => state.WithoutErasedNames(one.Value));
+                return (view with { RequestedFiles = requested }).With(id, _ => post with
+                {
+                    Attachments = state.WithoutErasedNames(post.Attachments),
+                    ErasedAttachments = post.ErasedAttachments.SetItem(hash, state.Files[hash]),
+                });
         }
     }
 

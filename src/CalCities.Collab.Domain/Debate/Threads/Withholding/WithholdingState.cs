@@ -67,6 +67,15 @@ public sealed record WithholdingState(
         _ => null,
     };
 
+    public ImmutableArray<Attachment> WithoutErasedNames(ImmutableArray<Attachment> files) =>
+        [.. files.Select(file => Files.ContainsKey(file.Hash) ? file with { Name = Attachment.ErasedName } : file)];
+
+    /// <summary>The event as anyone is handed it; null if it names no erased file.</summary>
+    public ThreadEvent? Redacted(object happened) =>
+        happened is ThreadEvent.Posted { Attachments: { } files } posted && files.Any(file => Files.ContainsKey(file.Hash))
+            ? posted with { Attachments = WithoutErasedNames(files) }
+            : null;
+
     public WithholdingState After(Recorded<ThreadEvent> recorded) => recorded.Event switch
     {
         ThreadEvent.WithholdingRequested e => this with
