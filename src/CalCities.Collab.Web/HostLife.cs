@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace CalCities.Collab.Hosting;
 
-/// <summary>Runs the host until it is asked to end. One that the cluster has voted out is built anew and joins again.</summary>
+/// <summary>Runs the host until it is asked to end. One that is voted out, or loses its database at the start, starts again.</summary>
 internal static class HostLife
 {
     /// <summary>It has nothing to hand over, and the others no longer answer it.</summary>
@@ -51,13 +51,13 @@ internal static class HostLife
             catch (Exception failure) when (failure is HubDatabaseException or OrleansException || Kernel.Outage.IsSignOfOne(failure))
             {
                 if (told != failure.Message)
-                    await Console.Error.WriteLineAsync($"This host can't come back yet, and goes on trying: {failure.Message}");
+                    await Console.Error.WriteLineAsync($"This host can't start yet, and goes on trying: {failure.Message}");
                 told = failure.Message;
             }
         }
     }
 
-    /// <summary>One host from its start to its end; true when it was voted out.</summary>
+    /// <summary>One host from its start to its end; true if it should start again.</summary>
     private static async Task<bool> Live(Func<Action<IServiceCollection>, WebApplication> build, CancellationToken end)
     {
         IHostApplicationLifetime? lifetime = null;
@@ -80,7 +80,10 @@ internal static class HostLife
                 return false;
             if (WhyNotListening(failure) is { } why)
                 throw CannotListen(app.Configuration, why);
-            throw;
+            if (!LostItsDatabase(app.Services, failure))
+                throw;
+            await Console.Error.WriteLineAsync($"The start was interrupted, and is repeated once PostgreSQL answers: {failure.Message}");
+            return true;
         }
 
         if (TelemetryHosting.IsForPeople(app.Configuration) && !app.Lifetime.ApplicationStopping.IsCancellationRequested)
@@ -90,6 +93,10 @@ internal static class HostLife
         await (isVotedOut ? Abandon(app) : app.StopAsync(CancellationToken.None));
         return isVotedOut;
     }
+
+    private static bool LostItsDatabase(IServiceProvider host, Exception failure) =>
+        host.GetRequiredService<HubDatabaseSetting>().IsPostgres
+        && (host.GetRequiredService<Kernel.Outage>().IsOn || Kernel.Outage.IsSignOfOne(failure));
 
     private static string AddressOf(WebApplication app) => Addresses.Public(app.Configuration) is { } address
         ? $"{address.GetLeftPart(UriPartial.Authority)} (listening on {string.Join(" and ", app.Urls)})"

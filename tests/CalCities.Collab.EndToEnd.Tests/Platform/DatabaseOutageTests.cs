@@ -10,6 +10,27 @@ public sealed class DatabaseOutageTests(Chromium chromium)
     private const string Away = "The hub can’t reach its records right now";
 
     [Theory]
+    [InlineData("step 1 of 4", 3)]
+    [InlineData("step 3 of 4", 45)]
+    public async Task A_start_that_loses_its_database_waits_for_it_and_finishes_the_demonstration(string step, int seconds)
+    {
+        await using var database = await HubDatabase.OnPostgres();
+        using var line = new DatabaseLine(database);
+        await using var host = HostProcess.Prepared(null, [line.Setting, .. DemonstrationHub.Settings]);
+        var starting = host.Start();
+        await Polling.Until(step, () => Task.FromResult(host.Output.Contains(step, StringComparison.Ordinal)));
+
+        line.Cut();
+        await Polling.Throughout(TimeSpan.FromSeconds(seconds), async () => Assert.Null(await host.Readiness()));
+        line.Mend();
+
+        await starting;
+        await DemonstrationHub.OpenThread(host.Address, "After the outage");
+        TestContext.Current.TestOutputHelper?.WriteLine(host.Output);
+        Assert.Null((await ReleasedDataTests.Keeper(database).Verify(TestContext.Current.CancellationToken)).FirstFault);
+    }
+
+    [Theory]
     [InlineData(false, 60)]
     [InlineData(true, 25)]
     public async Task Pages_say_so_and_return_by_themselves_and_every_acknowledged_post_stands_once(bool isSilent, int seconds)

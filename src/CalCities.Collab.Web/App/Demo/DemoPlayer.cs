@@ -91,7 +91,8 @@ internal sealed class DemoPlayer(IDoor door, IGrainFactory grains, FileStore sto
     }
 
     public static StartRefusedException Unknown(CommandId id) => new(
-        $"The demonstration could not be filled: nobody knows what became of {id}. Start again; the fill goes on where it stopped.");
+        $"The demonstration could not be filled: nobody knows what became of {id}. Start again; the fill goes on where it stopped.",
+        new TimeoutException());
 
     private static Task<Outcome> SendAs<TCommand>(IDoor door, DemoAct act, ICommand command, CancellationToken cancel)
         where TCommand : class, ICommand => act.By is { } persona

@@ -5,7 +5,7 @@ using CalCities.Collab.Settings;
 namespace CalCities.Collab.Security;
 
 /// <summary>The program will not start as it was asked to; the message is the sentence to print.</summary>
-public sealed class StartRefusedException(string sentence) : Exception(sentence);
+public sealed class StartRefusedException(string sentence, Exception? cause = null) : Exception(sentence, cause);
 
 /// <summary>Where the host listens.</summary>
 internal static class Addresses
