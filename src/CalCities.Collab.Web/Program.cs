@@ -1,4 +1,5 @@
 using CalCities.Collab;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Admin;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Hosting;
@@ -21,6 +22,7 @@ internal sealed partial class Program
         builder.AddSettings(args);        // a wrong value starts nothing
         builder.AddEventLog();            // PostgreSQL or SQLite, by the connection string
         builder.AddCluster();             // an Orleans silo in this process
+        builder.AddSessionReset();        // if a restore asked for it
         builder.AddCatchingUp();          // lists show the whole log before anyone is answered
         builder.AddDemonstration();       // filled before anyone is answered, where settings ask for it
 

@@ -9,12 +9,12 @@ internal static class Polling
     private static readonly TimeSpan Limit = Effort.Patience;
 
     /// <summary>Waits until something holds, and tells in the test's output how long that took.</summary>
-    public static async Task Until(string what, Func<Task<bool>> holds)
+    public static async Task Until(string what, Func<Task<bool>> holds, int slowness = 1)
     {
         var since = Stopwatch.StartNew();
         using var poll = new PeriodicTimer(Every);
         while (!await holds() && await poll.WaitForNextTickAsync())
-            Assert.True(since.Elapsed < Limit, $"Not within {Limit}: {what}.");
+            Assert.True(since.Elapsed < slowness * Limit, $"Not within {slowness * Limit}: {what}.");
         TestContext.Current.TestOutputHelper?.WriteLine($"After {since.Elapsed.TotalSeconds:N1} s: {what}.");
     }
 

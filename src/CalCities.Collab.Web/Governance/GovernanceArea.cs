@@ -1,3 +1,4 @@
+using CalCities.Collab.Backups;
 using CalCities.Collab.Conferences;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Ledger;
@@ -13,6 +14,9 @@ internal static class GovernanceArea
         builder.Services.AddSingleton<ILedgerSource, MeetingEntries>().AddSingleton<ILedgerSource, ElectionEntries>()
             .AddSingleton<ILedgerSource, ResolutionEntries>();
         builder.AddLedger();
+        builder.Services.AddSingleton(new BackupOccasion("meeting", typeof(MeetingEvent.Adjourned)))
+            .AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Declared)))
+            .AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Finished)));
         builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<PublicMinutes>().AddSingleton<Usher>();
     }
 

@@ -61,7 +61,7 @@ public sealed class KeepingTests : IDisposable
     }
 
     [Fact]
-    public async Task A_hub_that_was_killed_is_backed_up_and_goes_on_with_every_post_from_its_archive_on_either_database()
+    public async Task A_running_hub_is_backed_up_and_goes_on_with_every_post_from_its_archive_on_either_database()
     {
         var archive = Path.Combine(folder, "hub.zip");
         await using var own = await HubDatabase.ForDemonstration();
@@ -79,14 +79,12 @@ public sealed class KeepingTests : IDisposable
             }
         }
 
-        var running = await HostProcess.RunToEnd(host.Folder, "backup", archive, there);
-        Assert.Equal((1, "", false), (running.Code, running.Output, File.Exists(archive)));
-        Assert.Matches(@"\AAnother program has the database .+\n\z", running.Errors);
-        await host.Kill();
-
-        var checkedThere = await Done(host.Folder, ["verify", there], Verified);
         var backedUp = await Done(host.Folder, ["backup", archive, there], Archived);
-        Assert.Equal(checkedThere["events"], backedUp["events"]);
+        await DemonstrationHub.OpenThread(host.Address, "After the backup");
+        await host.Kill();
+        Assert.Single(await own.Rows("select stream from events where kind like 'threads.opened%' and body like '%After the backup%'"));
+        await Done(host.Folder, ["verify", there], Verified);
+
         foreach (var kind in new[] { "SQLite", "PostgreSQL" })
         {
             await using var other = await HubDatabase.On(kind);
@@ -94,7 +92,7 @@ public sealed class KeepingTests : IDisposable
             var restored = await Done(folder, ["restore", archive, here], Archived);
             var checkedHere = await ReleasedDataTests.Keeper(other).Verify(Ending);
             Assert.Equal(Archived[..^1].Select(figure => backedUp[figure]), Archived[..^1].Select(figure => restored[figure]));
-            Assert.Equal([restored["events"], checkedThere["streams"], 0], [checkedHere.Events, checkedHere.Streams, checkedHere.Faults]);
+            Assert.Equal([restored["events"], 0], [checkedHere.Events, checkedHere.Faults]);
 
             await using var next = await InProcessHub.Start(other);
             // The keys came along: whoever was signed in still is.

@@ -31,7 +31,7 @@ public sealed class LostStateTests(Chromium chromium)
             [$"--Backups:Folder={backups}", .. mail.Settings.Select(setting => $"--{setting.Key}={setting.Value}")]);
         await using var back = await chromium.Visit(next.Address);
         await SignIn(back, mail);
-        var archive = await Printed(next, @"The daily backup is in (\S+\.backup)");
+        var archive = await Printed(next, @"A new backup is in (\S+\.backup)");
         await back.Page.GotoAsync("/admin");
         await Assertions.Expect(Row(back, "State file")).ToContainTextAsync("Problem");
         await Assertions.Expect(Row(back, "State file")).ToContainTextAsync("programs' tokens, feed and calendar addresses");

@@ -39,4 +39,7 @@ public static class AccountsHosting
             provider.GetRequiredService<IGrainFactory>()));
         return builder;
     }
+
+    /// <summary>Needs AddCluster before it.</summary>
+    public static void AddSessionReset(this IHostApplicationBuilder builder) => builder.Services.AddHostedService<SessionReset>();
 }

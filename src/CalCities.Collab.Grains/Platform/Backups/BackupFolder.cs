@@ -5,19 +5,23 @@ using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>The folder of the daily backups. A file is the schedule's own by its name alone; all others are left as they are.</summary>
+/// <summary>The folder of the hub's backups. A file is the schedule's own by its name alone; all others are left as they are.</summary>
 internal sealed partial class BackupFolder(string path)
 {
+    /// <summary>Backups besides the daily ones. A day of many meetings must not fill the disk.</summary>
+    public const int ExtrasKept = 3;
+
     /// <summary>Where a backup of this moment goes; makes the folder if it isn't there.</summary>
-    public string FileFor(DateTimeOffset now)
+    public string FileFor(DateTimeOffset now, bool isDaily)
     {
         SqliteFile.MakeFolder(path);
         var moment = California.Local(now).ToString("yyyy-MM-dd-HHmmss", CultureInfo.InvariantCulture);
-        return Path.Combine(path, $"collab-daily-{moment}.backup");
+        return Path.Combine(path, $"collab-{(isDaily ? "daily" : "extra")}-{moment}.backup");
     }
 
-    /// <summary>Whether these words name one of its backups.</summary>
-    public bool IsNamedIn(string words) => words.Contains($" {Path.Combine(path, "collab-daily-")}", StringComparison.Ordinal);
+    /// <summary>The backup of this folder that these words end with, or null.</summary>
+    public string? FileNamedIn(string words) =>
+        words.IndexOf($" {Path.Combine(path, "collab-")}", StringComparison.Ordinal) is >= 0 and var at ? words[(at + 1)..] : null;
 
     /// <summary>
     /// Keeps the backups of the newest days, among them always the day of the one just made, and nothing that was cut off.
@@ -29,7 +33,10 @@ internal sealed partial class BackupFolder(string path)
         var today = DayOf(Own().Match(Path.GetFileName(made)));
         var kept = own.Where(IsWhole).Select(DayOf).Where(day => day != today).Distinct(StringComparer.Ordinal)
             .OrderDescending(StringComparer.Ordinal).Take(days - 1).Append(today).ToHashSet(StringComparer.Ordinal);
-        foreach (var name in own.Where(name => !IsWhole(name) || !kept.Contains(DayOf(name))))
+        var olderExtras = own.Where(name => name.Groups["extra"].Success && IsWhole(name))
+            .OrderBy(name => name.Value != Path.GetFileName(made)).ThenByDescending(name => name.Value, StringComparer.Ordinal)
+            .Skip(ExtrasKept);
+        foreach (var name in own.Where(name => !IsWhole(name) || !kept.Contains(DayOf(name))).Union(olderExtras))
             File.Delete(Path.Combine(path, name.Value));
     }
 
@@ -37,7 +44,7 @@ internal sealed partial class BackupFolder(string path)
 
     private static bool IsWhole(Match name) => !name.Groups["part"].Success;
 
-    [GeneratedRegex(@"\Acollab-daily-(?<day>[0-9]{4}-[0-9]{2}-[0-9]{2})-[0-9]{6}\.backup(?<part>\.[0-9a-f]{32}\.part)?\z",
-        RegexOptions.CultureInvariant, Timeout.Infinite)]
+    [GeneratedRegex(@"\Acollab-(daily|(?<extra>extra))-(?<day>[0-9]{4}-[0-9]{2}-[0-9]{2})-[0-9]{6}\.backup(?<part>\.[0-9a-f]{32}\.part)?\z",
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Own();
 }

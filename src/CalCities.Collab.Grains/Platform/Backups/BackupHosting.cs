@@ -3,16 +3,17 @@ using Microsoft.Extensions.Hosting;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>Adds the daily backup to a host.</summary>
+/// <summary>Adds backups and their copies to a host.</summary>
 public static class BackupHosting
 {
-    /// <summary>Needs AddCluster.</summary>
+    /// <summary>Needs AddCluster and AddMail.</summary>
     public static void AddBackups(this IHostApplicationBuilder builder)
     {
         builder.Services.AddOptions<BackupSettings>().BindConfiguration("Backups")
             .Validate(backups => backups.Time is not null, "Backups:At is a time of day in California, such as 02:30.")
             .Validate(backups => backups.Keep > 0, "Backups:Keep is how many daily backups stay, 1 or more.")
             .ValidateOnStart();
-        builder.Services.AddHostedService<BackupSchedule>();
+        builder.Services.AddSingleton<BackupOccasions>().AddSingleton<RecoveryActions>();
+        builder.Services.AddHostedService<BackupSchedule>().AddHostedService<BackupCopier>();
     }
 }

@@ -1,95 +1,92 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
-using Dapper;
-using Microsoft.Extensions.Hosting;
+using CalCities.Collab.Ledger;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Npgsql;
 
 namespace CalCities.Collab.Backups;
 
 /// <summary>
-/// Makes the day's backup while the hub runs. The audit says whether it is made, to every host and after every restart; so one that
-/// was missed is made as soon as a host looks.
+/// Makes a backup each day, after each <see cref="BackupOccasion"/>, and when an admin asks. The database says what is due, to every
+/// host and after every restart; so one that was missed is made as soon as a host looks.
 /// </summary>
 internal sealed class BackupSchedule(
-    HubDatabaseSetting setting, IHubDatabase database, IAudit audit, AuditQueries entries, IOptions<BackupSettings> backups,
-    TimeProvider clock, ILogger<BackupSchedule> logger) : BackgroundService
+    HubDatabaseSetting setting, IHubDatabase database, IAudit audit, AuditQueries entries, BackupOccasions occasions,
+    IOptions<BackupSettings> backups, TimeProvider clock, ILogger<BackupSchedule> logger, Notary? notary = null)
+    : PeriodicJob(TimeSpan.FromSeconds(5), clock, logger)
 {
     /// <summary>Who acts, in the audit.</summary>
     public const string Actor = "schedule";
 
-    /// <summary>After a failure: time to mount a disk or make room, without an entry every minute.</summary>
+    /// <summary>After a failure: time to mount a disk or make room. A new request or occasion doesn't wait for it.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromHours(1);
-
-    /// <summary>The PostgreSQL advisory lock of the host that backs up; the number means nothing else.</summary>
-    private const long Turn = 0x43_43_42_61_63_6B_75_70;
 
     /// <summary>By so much the hosts' clocks may differ. An entry from a clock that was further ahead stops no backup.</summary>
     private static readonly TimeSpan MaxSkew = TimeSpan.FromHours(1);
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
-
-    private long? attempted;
+    private (long Timestamp, long? Occasion)? failed;
 
     /// <summary>Whether the folder is known to take backups. A start may bring a new one, which is not left untried until night.</summary>
     private bool isFolderProven;
 
     private BackupFolder Folder => new(Path.GetFullPath(backups.Value.Folder));
 
-    /// <summary>Makes the backup if it is due and no other host is at it.</summary>
+    /// <summary>Makes a backup if one is due and no other host is at it.</summary>
     public async Task Look(CancellationToken cancel)
     {
-        if ((attempted is { } since && clock.GetElapsedTime(since) < Pause) || !await IsDue())
-            return;
-        await using var cluster = setting.IsPostgres ? new NpgsqlConnection(Unpooled()) : null;
-        if (cluster is not null && !await TakesTurn(cluster, cancel))
-            return;
+        if (backups.Value.IsSet && await WhatIsDue() is not null)
+            await ClusterLock.RunAlone(setting, "backup", () => TryBackup(cancel), cancel);
+    }
 
-        attempted = clock.GetTimestamp();
+    protected override Task RunOnce(CancellationToken cancel) => Look(cancel);
+
+    private async Task TryBackup(CancellationToken cancel)
+    {
+        // The host that had the lock before may have made it just now.
+        if (await WhatIsDue() is not { } due)
+            return;
         try
         {
-            await BackUp(cancel);
+            await BackUp(due.IsDaily, cancel);
         }
         catch (Exception failure) when (!cancel.IsCancellationRequested) // Whatever it was, an admin must see it.
         {
-            logger.LogError("The daily backup failed and is tried again in an hour: {Why}", failure.Message);
+            failed = (Clock.GetTimestamp(), due.Occasion);
+            logger.LogError("A backup failed and is tried again in an hour: {Why}", failure.Message);
             await audit.Note(Actor, AuditActions.BackupFailed, failure.Message);
         }
+
+        if (due.Request is { } request)
+            await RecoveryMark.Requested.Clear(database, request);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task BackUp(bool isDaily, CancellationToken cancel)
     {
-        if (!backups.Value.IsSet)
-            return;
-        using var timer = new PeriodicTimer(LookEvery, clock);
-        do
-        {
-            try
-            {
-                await Look(stoppingToken);
-            }
-            catch (Exception failure) when (!stoppingToken.IsCancellationRequested) // The database is away: the next look tries again.
-            {
-                logger.LogWarning(failure, "The daily backup waits for the database.");
-            }
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
-    }
-
-    private async Task BackUp(CancellationToken cancel)
-    {
-        var file = Folder.FileFor(clock.GetUtcNow());
-        var made = await new DatabaseMaintenance(setting, clock).BackUpRunning(database, file, cancel);
+        // The backup should hold the receipt of a meeting's last vote.
+        if (notary is not null)
+            await Attempt(nameof(Notary), notary.CatchUp, cancel);
+        var file = Folder.FileFor(Clock.GetUtcNow(), isDaily);
+        var made = await new DatabaseMaintenance(setting, Clock).WriteAndReadBack(file, cancel);
         await audit.Note(Actor, AuditActions.BackedUp, $"{made.InWords} {file}");
-        logger.LogInformation("The daily backup is in {File}.", file);
-        (attempted, isFolderProven) = (null, true);
+        await RecoveryMark.BackedUp.Set(database, made.Events);
+        logger.LogInformation("A new backup is in {File}.", file);
+        (failed, isFolderProven) = (null, true);
         Folder.Thin(file, backups.Value.Keep);
     }
 
-    private async Task<bool> IsDue()
+    private async Task<Due?> WhatIsDue()
     {
-        var now = clock.GetUtcNow();
+        var (request, backedUp) = (await RecoveryMark.Requested.Read(database), await RecoveryMark.BackedUp.Read(database));
+        var occasion = backedUp is { } position ? await occasions.LatestAfter(position) : null;
+        if (request is null && failed is { } last && last.Occasion == occasion && Clock.GetElapsedTime(last.Timestamp) < Pause)
+            return null;
+        var isDaily = backedUp is null || await IsDailyDue();
+        return isDaily || request is not null || occasion is not null || failed is not null ? new(isDaily, request, occasion) : null;
+    }
+
+    private async Task<bool> IsDailyDue()
+    {
+        var now = Clock.GetUtcNow();
         var last = await entries.Before(null, Actor, AuditActions.BackedUp, count: 1, until: now + MaxSkew);
         isFolderProven = isFolderProven || await WasLastAttemptGoodAndHere(now);
         return !isFolderProven || last.IsEmpty || last[0].At < backups.Value.LastDue(now);
@@ -97,14 +94,7 @@ internal sealed class BackupSchedule(
 
     private async Task<bool> WasLastAttemptGoodAndHere(DateTimeOffset now) =>
         await entries.Before(null, Actor, count: 1, until: now + MaxSkew) is [{ Action: AuditActions.BackedUp } last]
-        && Folder.IsNamedIn(last.Detail);
+        && Folder.FileNamedIn(last.Detail) is not null;
 
-    /// <summary>The lock ends with the connection. The host that had it before may have made the backup just now.</summary>
-    private async Task<bool> TakesTurn(NpgsqlConnection cluster, CancellationToken cancel)
-    {
-        await cluster.OpenAsync(cancel);
-        return await cluster.ExecuteScalarAsync<bool>("select pg_try_advisory_lock(@Turn)", new { Turn }) && await IsDue();
-    }
-
-    private string Unpooled() => new NpgsqlConnectionStringBuilder(setting.ConnectionString) { Pooling = false }.ConnectionString;
+    private sealed record Due(bool IsDaily, long? Request, long? Occasion);
 }

@@ -3,7 +3,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>The daily backup (settings under "Backups"). Without a folder none is made.</summary>
+/// <summary>The hub's own backups (settings under "Backups"). Without a folder none is made.</summary>
 public sealed class BackupSettings
 {
     public string Folder { get; set; } = "";
@@ -14,7 +14,12 @@ public sealed class BackupSettings
     /// <summary>Of how many days the backups stay.</summary>
     public int Keep { get; set; } = 14;
 
+    /// <summary>It is run with the path of each new backup, and exits with 0 once that is on another machine.</summary>
+    public string CopyProgram { get; set; } = "";
+
     public bool IsSet => !string.IsNullOrWhiteSpace(Folder);
+
+    public bool Copies => IsSet && !string.IsNullOrWhiteSpace(CopyProgram);
 
     /// <summary>Null when <see cref="At"/> is no time of day.</summary>
     public TimeOnly? Time => TimeOnly.TryParseExact(At, "H:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at) ? at : null;

@@ -24,7 +24,7 @@ public sealed record ArchiveCarried(long Events, long Rows, long Bytes, DateTime
 /// A hub's database as a whole, for whoever keeps it: checks it, writes it to an archive, fills an empty one from an archive. Each works on
 /// either database and without a host. An archive has the same form whichever database it is from.
 /// </summary>
-/// <exception cref="HubDatabaseException">Each of the three: the database can't be used; the message says why.</exception>
+/// <exception cref="HubDatabaseException">The database can't be used; the message says why.</exception>
 /// <exception cref="ArchiveException">A backup or restore: the archive can't be written or isn't taken; nothing was changed.</exception>
 public sealed class DatabaseMaintenance
 {
@@ -41,7 +41,10 @@ public sealed class DatabaseMaintenance
     /// <summary>Told what a check or a restore is doing, how much of it is done, and how much there is.</summary>
     public Action<string, long, long> Progress { get; init; } = (_, _, _) => { };
 
-    /// <summary>Reads the whole log once and changes nothing; beside running hosts on PostgreSQL.</summary>
+    /// <summary>After a restore, the next start ends everyone's sessions and tokens.</summary>
+    public bool EndsSessions { get; init; }
+
+    /// <summary>Reads the whole log once and changes nothing. Hosts may be running.</summary>
     public Task<LogFindings> Verify(CancellationToken cancel = default) => Kept(async since =>
     {
         await using var whole = await WholeDatabase.Read(database, cancel);
@@ -60,18 +63,18 @@ public sealed class DatabaseMaintenance
         return await check(whole.Log);
     });
 
-    /// <summary>Writes one moment of the database to a new file, and then into the audit that it did; beside running hosts on PostgreSQL.</summary>
-    public Task<ArchiveCarried> BackUp(string file, CancellationToken cancel = default) => Kept(async since =>
+    /// <summary>Writes one moment of the database to a new file, and notes that in the audit. Hosts may be running.</summary>
+    public Task<ArchiveCarried> BackUp(string file, CancellationToken cancel = default) => Kept(async _ =>
     {
-        var made = Carried(await Write(await WholeDatabase.Read(database, cancel), file, cancel), file, since);
+        var made = await WriteAndReadBack(file, cancel);
         await WholeDatabase.Note(database, new(0, clock.GetUtcNow(), "backup", AuditActions.BackedUp, made.InWords));
         return made;
     });
 
-    /// <summary>Writes one moment of the database that this host runs on, and reads the file back: it stays only if it is whole.</summary>
-    internal Task<ArchiveCarried> BackUpRunning(IHubDatabase running, string file, CancellationToken cancel) => Kept(async since =>
+    /// <summary>Writes one moment of the database, and reads the file back: it stays only if it is whole.</summary>
+    internal Task<ArchiveCarried> WriteAndReadBack(string file, CancellationToken cancel) => Kept(async since =>
     {
-        var written = await Write(await WholeDatabase.ReadRunning(database, running, cancel), file, cancel);
+        var written = await Write(file, cancel);
         try
         {
             using var readBack = await Archive.Open(file, limits, cancel);
@@ -96,20 +99,29 @@ public sealed class DatabaseMaintenance
         await whole.SetHead(archive.Manifest.Head);
         if (!(await whole.Positions()).IsWhole)
             throw new ArchiveException($"The events in {file} don't run from position 1 to {archive.Manifest.Head}. The archive is damaged or was changed: use another.");
+        await whole.MarkRestored(archive.Manifest.Made, EndsSessions);
         await whole.Commit();
         return Carried(archive.Manifest, file, since);
     });
 
-    /// <summary>Gives the database back when it is written.</summary>
-    private async Task<Manifest> Write(WholeDatabase whole, string file, CancellationToken cancel)
+    /// <summary>Prepares a database that another tool has restored, as <see cref="Restore"/> does its own.</summary>
+    public Task<DatabaseSeen> FinishRestore(CancellationToken cancel = default) => Kept(async _ =>
     {
-        await using (whole)
-        {
-            var (head, isWhole) = await whole.Positions();
-            if (!isWhole)
-                throw new HubDatabaseException("The log has a fault, so nothing was written: the command verify tells which.");
-            return await Archive.Write(whole, file, head, clock.GetUtcNow(), limits, cancel);
-        }
+        if (await DatabaseProbe.Look(database, cancel) is not { NewestEvent: { } newest } seen)
+            throw new HubDatabaseException($"The database ({database}) is empty. Name the restored one in ConnectionStrings:Hub.");
+        await using var whole = await WholeDatabase.Fill(database, cancel);
+        await whole.MarkRestored(newest, EndsSessions);
+        await whole.Commit();
+        return seen;
+    });
+
+    private async Task<Manifest> Write(string file, CancellationToken cancel)
+    {
+        await using var whole = await WholeDatabase.Read(database, cancel);
+        var (head, isWhole) = await whole.Positions();
+        if (!isWhole)
+            throw new HubDatabaseException("The log has a fault, so nothing was written: the command verify tells which.");
+        return await Archive.Write(whole, file, head, clock.GetUtcNow(), limits, cancel);
     }
 
     /// <summary>Whatever a database or disk says against it is told in a sentence; what wasn't committed was never there.</summary>

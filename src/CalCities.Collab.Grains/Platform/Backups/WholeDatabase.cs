@@ -18,13 +18,9 @@ internal abstract class WholeDatabase : IAsyncDisposable
     protected static UTF8Encoding Utf8 { get; } = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Opens what is there, as it is at this moment, and changes nothing.</summary>
-    /// <exception cref="HubDatabaseException">There is none, it has other tables than this program's, or (on SQLite) another process has it.</exception>
+    /// <exception cref="HubDatabaseException">There is none, or it has other tables than this program's.</exception>
     public static async Task<WholeDatabase> Read(HubDatabaseSetting setting, CancellationToken cancel) =>
         setting.IsPostgres ? await WholePostgres.OpenToRead(setting, cancel) : WholeSqlite.OpenToRead(setting);
-
-    /// <summary>The same from within a host that runs on it, and goes on writing.</summary>
-    public static async Task<WholeDatabase> ReadRunning(HubDatabaseSetting setting, IHubDatabase running, CancellationToken cancel) =>
-        setting.IsPostgres ? await WholePostgres.OpenToRead(setting, cancel) : await WholeSqlite.OpenRunning(setting, running, cancel);
 
     /// <summary>Makes the database's tables if they aren't there, and holds every other writer off until this is disposed.</summary>
     /// <exception cref="HubDatabaseException">It can't be reached, or (on SQLite) another process has it.</exception>
@@ -32,12 +28,10 @@ internal abstract class WholeDatabase : IAsyncDisposable
         setting.IsPostgres ? await WholePostgres.OpenToFill(setting, cancel) : WholeSqlite.OpenToFill(setting);
 
     /// <summary>Writes an entry into the audit, outside any host.</summary>
-    /// <exception cref="HubDatabaseException">On SQLite: another process has it.</exception>
     public static async Task Note(HubDatabaseSetting setting, AuditEntry entry)
     {
-        using var held = setting.File is { } taken ? new SqliteLock(taken) : null;
         await using DbConnection connection = setting.File is { } file
-            ? SqliteFile.Open(file, "pragma synchronous = full;")
+            ? SqliteFile.Open(file, "pragma synchronous = full; pragma busy_timeout = 60000;")
             : new Npgsql.NpgsqlConnection(new Npgsql.NpgsqlConnectionStringBuilder(setting.ConnectionString) { Pooling = false }.ConnectionString);
         if (connection.State is not System.Data.ConnectionState.Open)
             await connection.OpenAsync();
@@ -94,6 +88,18 @@ internal abstract class WholeDatabase : IAsyncDisposable
 
     /// <summary>Says that the log ends at this position.</summary>
     public Task SetHead(long head) => Log.ExecuteAsync("update head set position = @head", new { head });
+
+    /// <summary>Holds email, and removes the ledger's key: the lost hub may have signed entries with it that this one lacks.</summary>
+    public async Task MarkRestored(DateTimeOffset to, bool endsSessions)
+    {
+        await Log.ExecuteAsync("delete from ledger_keys; delete from recovery_marks where name <> @Name", RecoveryMark.EndSessions);
+        // Otherwise a new host waits for the lost ones to answer.
+        if (IsPostgres)
+            await Log.ExecuteAsync("delete from cluster_members");
+        await RecoveryMark.Restored.Set(Log, to.ToUnixTimeMilliseconds());
+        if (endsSessions)
+            await RecoveryMark.EndSessions.Set(Log, 1);
+    }
 
     /// <summary>Makes all that was filled stay.</summary>
     public abstract Task Commit();

@@ -8,8 +8,12 @@ namespace CalCities.Collab.Backups;
 /// <summary>A hub's tables in PostgreSQL, over one connection of its own. Read beside running hosts; filled only while there are none.</summary>
 internal sealed class WholePostgres : WholeDatabase
 {
-    /// <summary>A host says every 30 seconds that it is alive; one that was killed is believed gone after this.</summary>
-    private const int SilentSeconds = 90;
+    /// <summary>Every live host holds an advisory lock for its address.</summary>
+    private const string HasHosts = """
+        select exists (select from pg_locks l join pg_database d on d.oid = l.database
+            where l.locktype = 'advisory' and d.datname = current_database())
+        and exists (select from cluster_members where status = 3)
+        """;
 
     private readonly NpgsqlConnection connection;
 
@@ -36,8 +40,8 @@ internal sealed class WholePostgres : WholeDatabase
             async connection =>
             {
                 await connection.ExecuteAsync("begin; lock table head in access exclusive mode; select set_config('synchronous_commit', 'on', true) where current_setting('synchronous_commit') = 'off'");
-                if (await connection.ExecuteScalarAsync<long>("select count(*) from cluster_members where status = 3 and alive_time > now() - make_interval(secs => @SilentSeconds)", new { SilentSeconds }) > 0)
-                    throw new HubDatabaseException($"A host runs on this database: stop it first. If it was killed, wait {SilentSeconds} seconds.");
+                if (await connection.ExecuteScalarAsync<bool>(HasHosts))
+                    throw new HubDatabaseException("A host runs on this database: stop it first.");
             },
             cancel);
     }

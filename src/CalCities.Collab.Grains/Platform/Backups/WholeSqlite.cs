@@ -7,7 +7,7 @@ using Microsoft.Data.Sqlite;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>Both files of a SQLite database. The process owns them meanwhile, so that nobody writes between the one and the other.</summary>
+/// <summary>Both files of a SQLite database. Read beside a running hub; filled only while there is none.</summary>
 internal sealed class WholeSqlite : WholeDatabase
 {
     /// <summary>A transaction sees the file as it was at its first reading.</summary>
@@ -39,37 +39,15 @@ internal sealed class WholeSqlite : WholeDatabase
         var (file, stateFile) = (setting.File!, setting.StateFile!);
         if (!File.Exists(file))
             throw new HubDatabaseException($"There is no database {file}: give the hub's own with ConnectionStrings:Hub, or call the program from the folder that the hub is called from.");
-        return Opened(setting, new SqliteLock(file), whole =>
+        return Opened(setting, held: null, whole =>
         {
-            whole.log = Open(file, Migrations.IsOfSqlite);
+            // The state first, so that no snapshot or read mark in it is ahead of the log.
             whole.state = new FileInfo(stateFile) is { Exists: true, Length: > 0 } ? Open(stateFile, Migrations.IsOfSqliteState) : null;
+            whole.log = Open(file, Migrations.IsOfSqlite);
         });
 
         SqliteConnection Open(string which, Func<string, bool> isCurrent) =>
             isCurrent(which) ? SqliteFile.Open(which, ReadPragmas) : throw OtherVersion(setting);
-    }
-
-    /// <summary>Both readings begin in one turn of the writer: the log stands still between them, so they show one moment.</summary>
-    public static async Task<WholeSqlite> OpenRunning(HubDatabaseSetting setting, IHubDatabase running, CancellationToken cancel)
-    {
-        var whole = new WholeSqlite(setting, held: null);
-        try
-        {
-            await running.Write(
-                (_, _) =>
-                {
-                    whole.log = SqliteFile.Open(setting.File!, ReadPragmas);
-                    whole.state = File.Exists(setting.StateFile) ? SqliteFile.Open(setting.StateFile, ReadPragmas) : null;
-                    return Task.CompletedTask;
-                },
-                cancel);
-            return whole;
-        }
-        catch
-        {
-            whole.Close();
-            throw;
-        }
     }
 
     public static WholeSqlite OpenToFill(HubDatabaseSetting setting) => Opened(setting, new SqliteLock(setting.File!), whole =>
@@ -171,7 +149,7 @@ internal sealed class WholeSqlite : WholeDatabase
             throw new FormatException($"A row of {table.Name} has fewer than {row.Count} fields.");
     }
 
-    private static WholeSqlite Opened(HubDatabaseSetting setting, SqliteLock held, Action<WholeSqlite> open)
+    private static WholeSqlite Opened(HubDatabaseSetting setting, SqliteLock? held, Action<WholeSqlite> open)
     {
         var whole = new WholeSqlite(setting, held);
         try

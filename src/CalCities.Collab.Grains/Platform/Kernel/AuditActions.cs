@@ -6,8 +6,18 @@ public static class AuditActions
     /// <summary>A backup was written whole.</summary>
     public const string BackedUp = "backup";
 
-    /// <summary>The daily backup could not be made, or older ones not deleted.</summary>
+    /// <summary>One of the hub's own backups could not be made, or older ones not deleted.</summary>
     public const string BackupFailed = "backup-failed";
+
+    public const string BackupRequested = "backup-requested";
+
+    /// <summary>A backup did or did not reach another machine.</summary>
+    public const string Copied = "backup-copied", CopyFailed = "backup-copy-failed";
+
+    /// <summary>An admin ended the hold on email that follows a restore.</summary>
+    public const string EmailReleased = "email-released";
+
+    public const string AllSessionsEnded = "all-sessions-ended";
 
     /// <summary>An extract of the Legislature was brought in.</summary>
     public const string Imported = "import";

@@ -1,3 +1,4 @@
+using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -18,7 +19,8 @@ public interface IMailSenderGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="IMailSenderGrain"/>
 [GrainType("mail-sender")]
-internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, ILogger<MailSenderGrain> logger) : Grain, IMailSenderGrain
+internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, RecoveryQueries recovery, ILogger<MailSenderGrain> logger)
+    : Grain, IMailSenderGrain
 {
     private bool sending;
     private bool again;
@@ -37,6 +39,7 @@ internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, ILogger<
             while (again)
             {
                 again = false;
+                sender.IsHeld = await recovery.RestoredTo() is not null;
                 await sender.SendDue();
             }
         }
@@ -71,6 +74,9 @@ internal sealed class MailSender(
     private readonly MailTokens tokens = new(clock);
     private readonly MailPace pace = new(clock);
 
+    /// <summary>After a restore, only links that someone has just asked for go out.</summary>
+    public bool IsHeld { get; set; }
+
     /// <summary>Sends all that is due and that the pace allows; without a mail server, only what is too late is given up.</summary>
     public async Task SendDue()
     {
@@ -84,7 +90,8 @@ internal sealed class MailSender(
 
     public static TimeSpan PauseAfter(long tries) => tries >= 8 ? LongestPause : FirstPause * (1 << (int)tries);
 
-    private bool MayGo(MailSettings mail, DueMail due) => pace.Allows(MailKinds.IsAwaited(due.Kind), mail.Pace);
+    private bool MayGo(MailSettings mail, DueMail due) =>
+        (!IsHeld || MailKinds.IsAwaited(due.Kind)) && pace.Allows(MailKinds.IsAwaited(due.Kind), mail.Pace);
 
     private async Task Send(MailSettings mail, IReadOnlyCollection<DueMail> due)
     {

@@ -35,6 +35,9 @@ public interface IOutbox
     /// <summary>Puts them in at one moment, so that the sender sees all that belong in one email.</summary>
     Task SendAll(IReadOnlyList<OutgoingMail> mails);
 
+    /// <summary>Gives up those that were due by a time, except links that someone is waiting for. Returns how many.</summary>
+    Task<int> Discard(DateTimeOffset dueBy, string why);
+
     /// <summary>Those that were given up, newest first.</summary>
     Task<ImmutableArray<MailRow>> Failed(int count = 200, CancellationToken cancel = default);
 
@@ -92,6 +95,14 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         }
 
         await grains.GetGrain<IMailSenderGrain>(IMailSenderGrain.Key).Poke();
+    }
+
+    public async Task<int> Discard(DateTimeOffset dueBy, string why)
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync();
+        return await connection.ExecuteAsync(
+            "update outbox set due = null, body = '', why = @why where due <= @by and made <= @by and kind not in (@SignIn, @BriefingLink)",
+            new { why, by = dueBy.ToUnixTimeMilliseconds(), MailKinds.SignIn, MailKinds.BriefingLink });
     }
 
     public async Task<ImmutableArray<MailRow>> Failed(int count = 200, CancellationToken cancel = default)

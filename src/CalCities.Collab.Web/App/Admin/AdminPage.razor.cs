@@ -1,5 +1,4 @@
 using System.Globalization;
-using CalCities.Collab.Backups;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
@@ -27,9 +26,6 @@ public sealed partial class AdminPage
     /// <summary>The log grows by some megabytes a day; a copy of it must still fit.</summary>
     private const long TightBytes = 2L * 1024 * 1024 * 1024;
 
-    /// <summary>A week of a committee's work is what one may lose; of a schedule, more than one day is a day left out.</summary>
-    private static readonly TimeSpan OldBackup = TimeSpan.FromDays(7), OldDailyBackup = TimeSpan.FromHours(26);
-
     /// <summary>Lists follow within a second; a minute is a large import, or a standstill.</summary>
     private static readonly TimeSpan LongLag = TimeSpan.FromMinutes(1);
 
@@ -37,7 +33,7 @@ public sealed partial class AdminPage
     private static readonly TimeSpan LossShownFor = TimeSpan.FromDays(14);
 
     private bool all;
-    private IReadOnlyList<Check> checks = [];
+    private IReadOnlyList<StatusRow> checks = [];
 
     [Inject] private AuditQueries Audit { get; set; } = default!;
     [Inject] private BillQueries Bills { get; set; } = default!;
@@ -55,13 +51,21 @@ public sealed partial class AdminPage
     [Inject] private OpenCircuits Circuits { get; set; } = default!;
     [Inject] private IOutbox Outbox { get; set; } = default!;
     [Inject] private IOptions<MailSettings> Mailing { get; set; } = default!;
-    [Inject] private IOptions<BackupSettings> Backups { get; set; } = default!;
     [Inject] private IncomingLog Incoming { get; set; } = default!;
     [Inject] private MailLinks Links { get; set; } = default!;
 
-    protected override FormHandler[] Handlers => [On<RetryInput>(Retry)];
+    protected override FormHandler[] Handlers => [On<RetryInput>(Retry), On<BackupInput>(BackUp), On<ReleaseInput>(Release)];
 
-    private bool MayRetry => Viewer is not null && AdminRights.MayRetry(Viewer.Standing);
+    private string? Done => Asked("done") switch
+    {
+        "retry" => "Retrying. Reload in a few seconds to see the result.",
+        "backup" => "A backup was requested.",
+        "released" => "Email is released.",
+        "released-before" => "Email had already been released. The audit says by whom.",
+        _ => null,
+    };
+
+    private bool MayOperate => Viewer is not null && AdminRights.MayOperate(Viewer.Standing);
 
     protected override async Task Load()
     {
@@ -69,21 +73,25 @@ public sealed partial class AdminPage
         checks = await Checks().ToListAsync();
     }
 
+    private async Task<bool> IsDenied(string button)
+    {
+        if (MayOperate)
+            return false;
+        await Denied.Note(Viewer!.Member, $"{button} on /admin.");
+        Refuse(AdminRefusals.OnlyAdmins);
+        return true;
+    }
+
     private async Task Retry(RetryInput input)
     {
-        if (!MayRetry)
-        {
-            await Denied.Note(Viewer!.Member, "Retry on /admin.");
-            Refuse(AdminRefusals.OnlyAdmins);
+        if (await IsDenied("Retry"))
             return;
-        }
-
         if (await Parked.Retry(input.Rule) is > 0 and var count)
             await AuditLog.Note(Viewer!.Member.Value, AuditActions.StepsRetried, $"{input.Rule}: {Number(count)} failed.");
         Navigation.NavigateTo("/admin?done=retry");
     }
 
-    private async IAsyncEnumerable<Check> Checks()
+    private async IAsyncEnumerable<StatusRow> Checks()
     {
         if ((await Health.CheckHealthAsync(check => check.Name != DiskRoom.Check)).Status is not HealthStatus.Healthy)
         {
@@ -103,11 +111,12 @@ public sealed partial class AdminPage
             yield return new("Hub", Tone.Red, "The disk is full: nothing can be saved.", "The hub resumes once there is free space.");
         else if (all)
             yield return await Running();
+        await foreach (var row in RecoveryRows())
+            yield return row;
         if (all)
         {
             if (Loss.Found is { } found && Clock.GetUtcNow() - found < LossShownFor)
                 yield return Replaced(found);
-            yield return await Backup();
             yield return await Email();
             if (Mailing.Value.Inbox.Host.Length > 0)
                 yield return await Mailbox();
@@ -133,7 +142,7 @@ public sealed partial class AdminPage
             yield return ParkedRule(steps);
     }
 
-    private Check ParkedRule(IGrouping<string, ParkedStep> steps)
+    private StatusRow ParkedRule(IGrouping<string, ParkedStep> steps)
     {
         const string Name = "Parked steps";
         var failed = steps.Where(step => step.Error is not null).ToList();
@@ -145,33 +154,21 @@ public sealed partial class AdminPage
             .. failed.Take(FailuresShown).Select(Told),
             "Nothing is lost. The error is in the program’s output; an admin can retry once it is fixed.",
         ];
-        return new(Name, Tone.Red, lines) { RuleToRetry = MayRetry ? steps.Key : null };
+        return new(Name, Tone.Red, lines) { Form = new RetryInput(steps.Key) };
     }
 
-    private async Task<Check> Running()
+    private async Task<StatusRow> Running()
     {
         var sends = Mailing.Value.IsSet;
         return new("Hub", sends && Links.Origin is null ? Tone.Red : Tone.Green,
             $"Running, with {Number(await Records.Head())} events.", sends ? Links.Sentence : null);
     }
 
-    private Check Replaced(DateTimeOffset found) => new("State file", Tone.Red,
+    private StatusRow Replaced(DateTimeOffset found) => new("State file", Tone.Red,
         $"{Path.GetFileName(Database.StateFile)} was missing on {California.DateAndTime(found)}, so the hub made a new one.",
         $"Lost with it: {StateLoss.Gone}.", StateLoss.Remedy);
 
-    private async Task<Check> Backup()
-    {
-        const string Name = "Last good backup";
-        var (good, failed, daily) = (await Last(AuditActions.BackedUp), await Last(AuditActions.BackupFailed), Backups.Value);
-        if (daily.IsSet && failed is not null && failed.Id > (good?.Id ?? 0))
-            return new(Name, Tone.Red, Told(good), $"The daily backup failed on {California.DateAndTime(failed.At)}: {failed.Detail}");
-        var isOld = good is null || Clock.GetUtcNow() - good.At > (daily.IsSet ? OldDailyBackup : OldBackup);
-        return new(Name, Due(isOld), Told(good), daily.IsSet
-            ? $"Daily at {daily.At} Pacific time. Days kept: {Number(daily.Keep)}."
-            : "Set Backups:Folder to have one made each night.");
-    }
-
-    private async Task<Check> Email()
+    private async Task<StatusRow> Email()
     {
         var (sends, failed, waiting) = (Mailing.Value.IsSet, await Outbox.Failed(MailsShown), await Outbox.Waiting());
         var held = (await Outbox.WhyWaiting()).RemoveAll(reason => reason.Why is null);
@@ -182,7 +179,7 @@ public sealed partial class AdminPage
         ]);
     }
 
-    private async Task<Check> Mailbox()
+    private async Task<StatusRow> Mailbox()
     {
         var (problem, aside) = (await Grains.GetGrain<IMailboxGrain>(IMailboxGrain.Key).Problem(), await Incoming.SetAside(MailsShown));
         return new("Replies by email", problem is null ? Due(aside.Any(mail => Clock.GetUtcNow() - mail.At < LossShownFor)) : Tone.Red,
@@ -192,7 +189,7 @@ public sealed partial class AdminPage
         ]);
     }
 
-    private Check Space()
+    private StatusRow Space()
     {
         var room = Disk.Measure();
         var isTight = Disk.IsFull || room?.Free < TightBytes;
@@ -201,7 +198,7 @@ public sealed partial class AdminPage
             isTight ? "The hub can’t record anything on a full disk. Free up space or move the database." : null);
     }
 
-    private async Task<Check> Lists()
+    private async Task<StatusRow> Lists()
     {
         var reached = await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
         var lag = await Lags.After(reached.Indexes);
@@ -243,11 +240,6 @@ public sealed partial class AdminPage
     {
         var failure = $"{California.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(step.At))}: {step.Error} on event {step.Position}";
         return step.HoldsWholeRule ? $"{failure}. All later steps of this rule wait for it." : $"{failure}, for {step.Stream}.";
-    }
-
-    private sealed record Check(string Name, Tone Tone, params string?[] Lines)
-    {
-        public string? RuleToRetry { get; init; }
     }
 
     private sealed record RetryInput(string Rule);

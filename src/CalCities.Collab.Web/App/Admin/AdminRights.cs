@@ -9,7 +9,8 @@ namespace CalCities.Collab.Admin;
 internal sealed class AdminRights : IRights
 {
     private static readonly Right Everything = new("all of it", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "see how the hub runs");
-    private static readonly Right Retry = new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "retry parked steps");
+    private static readonly Right Operate =
+        new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "retry parked steps", "back up now", "release email after a restore");
 
     public static ImmutableArray<Right> Rows { get; } =
     [
@@ -17,11 +18,11 @@ internal sealed class AdminRights : IRights
         new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "page /admin/audit"),
         new("any", Relations.Anyone | ActorKinds.ApiToken, WebRefusals.NotFound, "any /health/live", "any /health/ready"),
         Everything,
-        Retry,
+        Operate,
     ];
 
     /// <summary>Backups, mail, room on the disk and the audit; staff see imports and what rules were refused.</summary>
     public static bool SeesEverything(Standing standing) => Everything.Allows(Relations.Of(standing));
 
-    public static bool MayRetry(Standing standing) => Retry.Allows(Relations.Of(standing));
+    public static bool MayOperate(Standing standing) => Operate.Allows(Relations.Of(standing));
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.NetworkInformation;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 
@@ -16,6 +17,7 @@ internal static class CommandHost
         builder.Configuration["Cluster:SiloPort"] = port.ToString(CultureInfo.InvariantCulture);
         builder.AddEventLog();
         builder.AddCluster();
+        builder.AddSessionReset();   // or the next start would end a sign-in link that this command prints
         using var host = builder.Build();
         await host.StartAsync();
         try

@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using CalCities.Collab.Backups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Ledger;
 
 namespace CalCities.Collab.Admin;
 
-/// <summary>The program's commands "verify", "backup" and "restore": no host, only the database.</summary>
+/// <summary>The program's commands "verify", "backup", "restore" and "finish-restore": no host, only the database.</summary>
 internal static class KeepingCommands
 {
     /// <param name="headFile">Holds a head of the ledger to compare with; null for none.</param>
@@ -22,13 +23,34 @@ internal static class KeepingCommands
         return 0;
     });
 
-    public static Task<int> Restore(HostApplicationBuilder builder, string file) => Run(builder, "Nothing was restored.", async (keeper, cancel) =>
+    public static Task<int> Restore(HostApplicationBuilder builder, string file, bool endsSessions) =>
+        Run(builder, "Nothing was restored.", async (keeper, cancel) =>
+        {
+            var restored = await keeper.Restore(file, cancel);
+            SayRestored(restored.Made, endsSessions);
+            Tell(new { events = restored.Events, rows = restored.Rows, bytes = restored.Bytes, seconds = restored.Seconds });
+            return 0;
+        }, endsSessions);
+
+    public static Task<int> FinishRestore(HostApplicationBuilder builder, bool endsSessions) =>
+        Run(builder, "Nothing was changed.", async (keeper, cancel) =>
+        {
+            var restored = await keeper.FinishRestore(cancel);
+            SayRestored(restored.NewestEvent!.Value, endsSessions);
+            Tell(new { events = restored.Events });
+            return 0;
+        }, endsSessions);
+
+    private static void SayRestored(DateTimeOffset to, bool endsSessions)
     {
-        var restored = await keeper.Restore(file, cancel);
-        Say($"The hub is restored to how it was on {restored.Made:yyyy-MM-dd} at {restored.Made:HH:mm:ss} UTC. It rebuilds its lists when it starts.");
-        Tell(new { events = restored.Events, rows = restored.Rows, bytes = restored.Bytes, seconds = restored.Seconds });
-        return 0;
-    });
+        Say($"The hub is restored to how it was on {to:yyyy-MM-dd} at {to:HH:mm:ss} UTC ({California.DateAndTime(to)} Pacific).");
+        Say($"{RecoveryStatus.WhatToRepeat}");
+        Say($"Email is held, except sign-in links, until an admin releases it at /admin.");
+        if (endsSessions)
+            Say($"The next start ends all sessions and tokens.");
+        else
+            Say($"Sessions and tokens that were ended later work again. To end all, run: collab finish-restore --end-sessions");
+    }
 
     private static async Task<int> Verify(DatabaseMaintenance keeper, string? headFile, CancellationToken cancel)
     {
@@ -49,7 +71,8 @@ internal static class KeepingCommands
     }
 
     /// <summary>Runs until it is done or asked to end (Ctrl-C, SIGTERM); what is cut off leaves nothing behind.</summary>
-    private static async Task<int> Run(HostApplicationBuilder builder, string ifStopped, Func<DatabaseMaintenance, CancellationToken, Task<int>> work)
+    private static async Task<int> Run(HostApplicationBuilder builder, string ifStopped,
+        Func<DatabaseMaintenance, CancellationToken, Task<int>> work, bool endsSessions = false)
     {
         using var stop = new CancellationTokenSource();
         using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
@@ -57,7 +80,12 @@ internal static class KeepingCommands
         try
         {
             var database = HubDatabaseSetting.From(builder.Configuration);
-            return await work(new DatabaseMaintenance(database, TimeProvider.System) { Progress = new ProgressBar().Show }, stop.Token);
+            var keeper = new DatabaseMaintenance(database, TimeProvider.System)
+            {
+                Progress = new ProgressBar().Show,
+                EndsSessions = endsSessions,
+            };
+            return await work(keeper, stop.Token);
         }
         catch (OperationCanceledException)
         {

@@ -63,6 +63,8 @@ internal static class ProgramCommands
         var head = new Option<string>("--head") { Description = "Also compare with a kept head of the ledger.", HelpName = "file" };
         var receipt = new Argument<string>("receipt-file");
         var key = new Option<string>("--key") { Description = "The hub’s key from /ledger/key, or a file with it.", Required = true };
+        var backup = new Argument<string>("backup-file");
+        var endSessions = new Option<bool>("--end-sessions") { Description = "Also end everyone’s sessions and tokens." };
         var root = new Command("collab", About)
         {
             new HelpOption(),
@@ -78,7 +80,10 @@ internal static class ProgramCommands
                 parsed => LedgerCommands.VerifyProof(
                     parsed.GetRequiredValue(receipt), parsed.GetRequiredValue(key), Console.Out, Console.Error)),
             Takes("backup", "Write the whole database to a new file.", "new-file", KeepingCommands.BackUp),
-            Takes("restore", "Put a backup into an empty database.", "backup-file", KeepingCommands.Restore),
+            Does(new("restore", "Put a backup into an empty database.") { backup, endSessions },
+                parsed => KeepingCommands.Restore(Quiet(settings), parsed.GetRequiredValue(backup), parsed.GetValue(endSessions))),
+            Does(new("finish-restore", "Prepare a database that another tool has restored.") { endSessions },
+                parsed => KeepingCommands.FinishRestore(Quiet(settings), parsed.GetValue(endSessions))),
             Takes("admin", "Make the account with this address an admin, or create one.", "email", AdminCommand.Run),
             Does(new("count", "Count ranked ballots by Scottish STV.") { ballots, lots },
                 parsed => Elections.Recount.Run(parsed.GetRequiredValue(ballots), parsed.GetValue(lots) ?? [], Console.Out, Console.Error)),

@@ -76,10 +76,12 @@ internal static class HubSettings
         new("SignIn:Oidc:ClientSecret", "Its secret.", "secret", "No such button.") { IsSecret = true },
         new("SignIn:Oidc:Name", "What the button calls the sign-on.", "Okta", "No such button."),
 
-        new("Backups:Folder", "Where the hub writes a backup each night.", "/var/lib/collab/backups",
+        new("Backups:Folder", "Where the hub writes a backup each night, and after meetings and elections.", "/var/lib/collab/backups",
             "No backup is made unless you make it.") { IsExpected = true },
         new("Backups:At", "When, in California time.", "03:15", "02:30") { Form = Form.Time },
         new("Backups:Keep", "Of how many days they are kept.", "30", "14") { Form = Form.Number(1) },
+        new("Backups:CopyProgram", "A program that copies a backup to another machine. It gets the file’s path.", "/usr/bin/collab-copy",
+            "The hub makes no copies."),
 
         new("OpenStates:Address", "The zip or CSV of legislators’ offices and committees that staff download.",
             "https://data.openstates.org/people/current/ca.csv", "The zip of Open States’ repository of people.") { Form = Form.Link },

@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
@@ -53,7 +54,7 @@ public sealed class BackupScheduleTests : IDisposable
             var hosts = Enumerable.Range(0, kind == "SQLite" ? 1 : 3);
             var backup = Task.WhenAll(hosts.Select(_ => Task.Run(() => Schedule(hub).Look(Ending))));
             for (var i = 0; !backup.IsCompleted; i++)
-                await hub.Found($"group-{i}", $"Group {i}");
+                await hub.Join($"mayor-{i}", "Mayor", "Davis");
             await backup;
             Assert.Equal([AuditActions.BackedUp], await Noted(hub));
         }
@@ -70,7 +71,7 @@ public sealed class BackupScheduleTests : IDisposable
     {
         await using var hub = await TestHub.Start();
         var setting = hub.Services.GetRequiredService<HubDatabaseSetting>();
-        await using var whole = await WholeDatabase.ReadRunning(setting, hub.Services.GetRequiredService<IHubDatabase>(), Ending);
+        await using var whole = await WholeDatabase.Read(setting, Ending);
 
         await hub.Door.Execute(new Actor.Program("test"), new NotebookId("n1"), new("later"), new NotebookCommand.Write("a line"));
         await hub.Grains.GetGrain<IAccessGrain>("clerk").Begin("A browser on a device", "link");
@@ -154,10 +155,65 @@ public sealed class BackupScheduleTests : IDisposable
         Assert.Equal($"The user {Environment.UserName} can't write {file}: Could not find a part of the path '{file}'.", refused.Message);
     }
 
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task One_follows_each_occasion_also_over_a_restart_and_only_the_latest_of_those_stay(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        await using var hub = await TestHub.Start(database.ConnectionString);
+        await Schedule(hub).Look(Ending);
+
+        foreach (var number in Enumerable.Range(1, BackupFolder.ExtrasKept + 1))
+        {
+            await hub.Found($"group-{number}", $"Group {number}");
+            using var restarted = Schedule(hub);
+            await restarted.Look(Ending);
+            clock.Advance(TimeSpan.FromMinutes(1));
+            await hub.Join($"mayor-{number}", "Mayor", "Davis");
+            await restarted.Look(Ending);
+        }
+
+        Assert.Equal(["daily 120000", "extra 120100", "extra 120200", "extra 120300"], Files.Select(one => $"{one[7..12]} {one[^13..^7]}"));
+    }
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task A_copy_that_fails_says_why_and_is_made_once_after_a_pause(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        await using var hub = await TestHub.Start(database.ConnectionString);
+        var (program, elsewhere) = (Path.Combine(folder, "copy"), Path.Combine(folder, "elsewhere"));
+        // Written by another process: a file that this one has had open for writing may still be too busy to run.
+        using var write = System.Diagnostics.Process.Start(
+            "sh", ["-c", $"printf '#!/bin/sh\\ncp \"$1\" {elsewhere}/' >{program}; chmod +x {program}"]);
+        await write.WaitForExitAsync(Ending);
+        var recovery = hub.Services.GetRequiredService<RecoveryQueries>();
+        using var copier = ActivatorUtilities.CreateInstance<BackupCopier>(
+            hub.Services, Options.Create(new BackupSettings { Folder = Backups, CopyProgram = program }), clock);
+        var made = clock.GetUtcNow();
+        await Schedule(hub).Look(Ending);
+
+        await copier.Look(Ending);
+        Directory.CreateDirectory(elsewhere);
+        await copier.Look(Ending);
+        Assert.StartsWith($"{program} exited with 1. cp: ", (await recovery.LastCopyAttempt())!.Detail, StringComparison.Ordinal);
+        Assert.Null(await recovery.Copied());
+
+        clock.Advance(BackupCopier.Pause);
+        await copier.Look(Ending);
+        File.Delete(Assert.Single(Directory.GetFiles(elsewhere)));
+        await copier.Look(Ending);
+        Assert.Empty(Directory.GetFiles(elsewhere));
+        Assert.Equal(made, await recovery.Copied());
+    }
+
     private BackupSchedule Schedule(TestHub hub, string? place = null)
     {
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         return new(hub.Services.GetRequiredService<HubDatabaseSetting>(), database, new Audit(database, clock), new AuditQueries(database),
+            new(database, [new("group", typeof(GroupEvent.Founded))]),
             Options.Create(new BackupSettings { Folder = place ?? Backups, Keep = 2 }), clock, NullLogger<BackupSchedule>.Instance);
     }
 

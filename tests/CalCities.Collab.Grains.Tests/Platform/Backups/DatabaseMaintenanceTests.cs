@@ -320,7 +320,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
             "head", "commands",   // by the events
             "migrations", "orleansquery", "accounts_moved",   // by the migrations
             "cluster_versions", "cluster_members",   // by the hosts that run
-            "extract_marks", "ledger_keys",   // by the next import, and by the notary
+            "extract_marks", "ledger_keys", "recovery_marks",   // by the next import, the notary, and the restore
             .. IIndex.CreateAll(unread, unread).SelectMany(index => index.Tables),   // by the feed
         ];
         List<string> columns = [];
@@ -383,7 +383,7 @@ public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) :
     }
 
     [Fact]
-    public async Task A_database_that_a_hub_has_open_is_left_to_it_and_one_that_is_not_there_is_not_made()
+    public async Task A_database_that_a_hub_has_open_is_not_restored_into_and_one_that_is_not_there_is_not_made()
     {
         await using var other = await KeptDatabase.Bare("SQLite");
         var nothing = await Assert.ThrowsAsync<HubDatabaseException>(() => other.Keeper.Verify(Ending));
@@ -391,8 +391,8 @@ public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) :
         Assert.True(await other.IsUntouched());
         await using var hub = await TestHub.Start(other.ConnectionString);
 
-        foreach (var asked in new Func<Task>[] { () => other.Keeper.Verify(Ending), () => other.Keeper.BackUp(stopped.Archive + "2", Ending), () => other.Keeper.Restore(stopped.Archive, Ending) })
-            Assert.StartsWith("Another program has the database ", (await Assert.ThrowsAsync<HubDatabaseException>(asked)).Message, StringComparison.Ordinal);
+        var refused = await Assert.ThrowsAsync<HubDatabaseException>(() => other.Keeper.Restore(stopped.Archive, Ending));
+        Assert.StartsWith("Another program has the database ", refused.Message, StringComparison.Ordinal);
     }
 }
 

@@ -20,7 +20,7 @@ public sealed class KeepingOnAdminTests
         host.Services.GetRequiredService<OpenCircuits>().TryOpen("admin");
         host.Services.GetRequiredService<OpenCircuits>().TryOpen("clerk");
 
-        await Shows("The daily backup failed on ");
+        await Shows("A backup failed on ");
         await Shows("Open pages on this host: 2.");
         await Shows("Up to date.");
 
@@ -35,7 +35,7 @@ public sealed class KeepingOnAdminTests
         }
 
         await host.Services.GetRequiredService<IAudit>().Note("backup", AuditActions.BackedUp, "1 events, 2 bytes.");
-        Assert.DoesNotContain("backup failed", await Shows("Daily at 02:30 Pacific time. Days kept: 14."), StringComparison.Ordinal);
+        Assert.DoesNotContain("backup failed", await Shows("Kept for 14 days."), StringComparison.Ordinal);
 
         var state = host.Services.GetRequiredService<HubDatabaseSetting>().StateFile!;
         File.Move(state, $"{state}.away");

@@ -1,0 +1,29 @@
+using System.Reflection;
+using CalCities.Collab.Kernel.Log;
+using Dapper;
+
+namespace CalCities.Collab.Backups;
+
+/// <summary>A backup follows each such event in streams of this type. A slice registers its own as singletons.</summary>
+public sealed record BackupOccasion(string StreamType, Type Event);
+
+/// <summary>Finds those events, and reads each part of the log once.</summary>
+internal sealed class BackupOccasions(IHubDatabase database, IEnumerable<BackupOccasion> occasions)
+{
+    private long searched, latest;
+
+    /// <summary>The position of the latest one, if it is after this position.</summary>
+    public Task<long?> LatestAfter(long position) => database.Read<long?>(async connection =>
+    {
+        var (after, head) = (Math.Max(position, searched), await connection.ExecuteScalarAsync<long>("select position from head"));
+        foreach (var (streamType, happened) in occasions)
+        {
+            latest = Math.Max(latest, await connection.ExecuteScalarAsync<long>(
+                "select coalesce(max(position), 0) from events where position > @after and kind = @kind and stream like @streams",
+                new { after, kind = happened.GetCustomAttribute<AliasAttribute>(inherit: false)!.Alias, streams = $"{streamType}/%" }));
+        }
+
+        searched = head;
+        return latest > position ? latest : null;
+    });
+}

@@ -1,0 +1,29 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Backups;
+
+/// <summary>What an admin does about backups and a restore. The caller checks the right.</summary>
+public sealed class RecoveryActions(IHubDatabase database, IOutbox outbox, IAudit audit, TimeProvider clock)
+{
+    public async Task RequestBackup(MemberId admin)
+    {
+        await RecoveryMark.Requested.Set(database, clock.GetUtcNow().ToUnixTimeMilliseconds());
+        await audit.Note(admin.Value, AuditActions.BackupRequested, "");
+    }
+
+    /// <summary>False if email was not held.</summary>
+    /// <param name="discardUntil">Emails that were due by then are discarded; null sends them.</param>
+    public async Task<bool> ReleaseEmail(MemberId admin, DateTimeOffset? discardUntil)
+    {
+        if (await RecoveryMark.Restored.Read(database) is not { } restored)
+            return false;
+        var discarded = discardUntil is { } until ? await outbox.Discard(until, "An admin discarded it after a restore.") : 0;
+        await RecoveryMark.Restored.Clear(database, restored);
+        var moment = California.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(restored));
+        await audit.Note(admin.Value, AuditActions.EmailReleased, $"{Plural.Of(discarded, "email")} discarded after a restore to {moment}");
+        return true;
+    }
+}
