@@ -34,7 +34,7 @@ debian() {   # debian RUNTIME ARCHITECTURE
   cp -r docs/* packaging/proxies docker "$root/usr/share/doc/collab"
   sed -i -E 's#\(\.\./\.\./(packaging/)?(proxies|docker)/#(../\2/#g; s#\[([^]]*)\]\(\.\./\.\./[^)]*\)#\1#g' "$root"/usr/share/doc/collab/run/*.md
   install -m 644 "$out/collab-$1/THIRD-PARTY-NOTICES.txt" "$root/usr/share/doc/collab/copyright"
-  install -D -m 755 "$from/collab" "$root/usr/bin/collab"
+  install -D -m 755 -t "$root/usr/bin" "$from"/{collab,collab-copy,collab-restic}
   install -D -m 640 "$from/collab.ini" "$root/etc/collab/collab.ini"
   install -D -m 644 "$from/collab.service" "$root/lib/systemd/system/collab.service"
   install -D -m 644 packaging/completion.bash "$root/usr/share/bash-completion/completions/collab"

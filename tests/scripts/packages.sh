@@ -10,6 +10,8 @@ missing_packages() {
   has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
   has dovecot || echo dovecot-imapd
   [ $suite = long ] || return 0
+  has sshd || echo openssh-server
+  for program in restic pgbackrest cron; do has $program || echo $program; done
   has go || echo golang-go
   [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
   has WebKitWebDriver && has xvfb-run || echo webkit2gtk-driver xvfb xauth dbus-x11
@@ -30,6 +32,7 @@ install_packages() {
   apt-get install -q -y --no-install-recommends "$@" ||
     for package in "$@"; do apt-get install -q -y --no-install-recommends "$package"; done
   for package in "$@"; do
+    [ "$package" != openssh-server ] || systemctl disable ssh 2>/dev/null
     case $package in nginx | caddy | haproxy | dovecot-imapd) systemctl disable "${package%-imapd}" 2>/dev/null ;; esac
   done
 }
