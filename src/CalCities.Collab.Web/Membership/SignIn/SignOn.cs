@@ -102,15 +102,26 @@ internal static class SignOnHosting
         }
     }
 
-    private static Task Received(TicketReceivedContext context)
+    private static Task Received(TicketReceivedContext context) =>
+        context.Properties?.GetString(LinkingSession) is { } session ? OfferLink(context, session) : SignIn(context);
+
+    /// <summary>Coming back signs nobody in and links nothing: the member is asked first.</summary>
+    private static async Task OfferLink(TicketReceivedContext context, string session)
     {
-        if (context.Properties?.GetString(LinkingSession) is not { } session)
-            return SignIn(context);
-        // Coming back signs nobody in and links nothing: the member is asked first.
-        var offer = context.HttpContext.RequestServices.GetRequiredService<SignOnLinks>().Seal(session, context.Principal!);
+        var (http, token, signOn) = (context.HttpContext, context.Principal!, (OpenIdConnectOptions)context.Options);
+        var email = EmailAddress.Read(token.FindFirstValue("email"));
+        try
+        {
+            email ??= (await VerifiedAddress.AtUserInfo(token, (string?)http.Items[AccessToken], signOn, http.RequestAborted)).Email;
+        }
+        catch (Exception failure) when (failure is HttpRequestException or JsonException or TaskCanceledException)
+        {
+            // Linking goes on, since it is the only way in through a provider whose UserInfo the hub can't read.
+            http.RequestServices.GetRequiredService<ILogger<SignOn>>().LogWarning(failure, "UserInfo of the league's sign-on failed.");
+        }
+        var offer = http.RequestServices.GetRequiredService<SignOnLinks>().Seal(session, token, email);
         context.Response.Redirect($"{SignOnLinks.Page}?offer={offer}");
         context.HandleResponse();
-        return Task.CompletedTask;
     }
 
     /// <summary>Finds whose sign-on this is: by what was linked before, else by an address that the provider has verified, which links it.</summary>

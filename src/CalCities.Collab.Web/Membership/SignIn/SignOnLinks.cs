@@ -37,9 +37,9 @@ internal sealed class SignOnLinks(
     public async Task<Session?> SessionOf(Caller caller) =>
         (await grains.GetGrain<IAccessGrain>(caller.Member.Value).Sessions()).FirstOrDefault(session => session.Pass == caller.Pass);
 
-    public string Seal(string session, ClaimsPrincipal token)
+    public string Seal(string session, ClaimsPrincipal token, string? email)
     {
-        var (subject, email) = (token.FindFirstValue("sub")!, EmailAddress.Read(token.FindFirstValue("email")));
+        var subject = token.FindFirstValue("sub")!;
         var label = PlainText.Line(email ?? token.FindFirstValue("preferred_username") ?? token.FindFirstValue("name") ?? subject);
         var offer = new SignOnOffer(session, token.FindFirstValue("iss")!, subject, email, label[..Math.Min(label.Length, MaxLabel)]);
         return protector.Protect(JsonSerializer.Serialize(offer));

@@ -17,15 +17,23 @@ internal static class VerifiedAddress
     {
         if (InToken(token.FindFirstValue, signOn.Authority!) is { } address)
             return address;
+        var (email, isVerified) = await AtUserInfo(token, accessToken, signOn, cancel);
+        return isVerified ? email : null;
+    }
+
+    /// <summary>The address that UserInfo has for the token's subject, verified or not. It throws as <see cref="Of"/> does.</summary>
+    public static async Task<(string? Email, bool IsVerified)> AtUserInfo(
+        ClaimsPrincipal token, string? accessToken, OpenIdConnectOptions signOn, CancellationToken cancel)
+    {
         var provider = await signOn.ConfigurationManager!.GetConfigurationAsync(cancel);
         if (string.IsNullOrEmpty(provider.UserInfoEndpoint))
-            return null;
+            return default;
 
         using var question = new HttpRequestMessage(HttpMethod.Get, provider.UserInfoEndpoint);
         question.Headers.Authorization = new("Bearer", accessToken);
         using var answer = await signOn.Backchannel.SendAsync(question, cancel);
         var told = await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Dictionary<string, JsonElement>>(cancel);
-        return Told("sub") == token.FindFirstValue("sub") && IsYes(Told("email_verified")) ? EmailAddress.Read(Told("email")) : null;
+        return Told("sub") == token.FindFirstValue("sub") ? (EmailAddress.Read(Told("email")), IsYes(Told("email_verified"))) : default;
 
         string? Told(string claim) => told?.GetValueOrDefault(claim).ToString();
     }

@@ -72,6 +72,25 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
         Assert.Empty((await mayor.Read(Page)).Says("#linked li"));
     }
 
+    [Theory, InlineData("answers"), InlineData("fails"), InlineData("names someone else")]
+    public async Task An_address_that_only_UserInfo_has_is_shown_and_checked_and_linking_works_without_it(string userInfo)
+    {
+        await Member("clerk");
+        using var mayor = await host.Browser(await Member("mayor"));
+        shared.Provider.Wrong = userInfo == "fails" ? "userinfo" : "";
+        shared.Provider.Says = new Dictionary<string, object>(StringComparer.Ordinal) { ["sub"] = subject };
+        shared.Provider.Tells = new Dictionary<string, object>(StringComparer.Ordinal)
+        {
+            ["sub"] = userInfo == "answers" ? subject : "another",
+            ["email"] = $"clerk@{subject}.example",
+        };
+
+        var asked = await mayor.Read(await SignOnTests.SignOn(mayor, Start(await mayor.Read(Page))));
+
+        Assert.Equal([userInfo == "answers" ? $"clerk@{subject}.example" : subject], asked.Says("#offer b"));
+        Assert.Equal(userInfo == "answers" ? [SignInRefusals.SignOnTaken.Sentence] : [], (await mayor.Press(asked, Confirm)).Errors());
+    }
+
     [Fact]
     public async Task A_link_that_was_cut_short_offers_nothing_and_nobody_unlinks_the_sign_on_of_another()
     {
@@ -151,6 +170,7 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
 
     private async Task<string> ThereAndBack(HttpClient browser, string claimed = "clerk")
     {
+        (shared.Provider.Wrong, shared.Provider.Tells) = ("", null);
         shared.Provider.Says = new Dictionary<string, object>(StringComparer.Ordinal)
         {
             ["sub"] = subject,
