@@ -39,6 +39,9 @@ public sealed class MailServer : IAsyncDisposable
     /// <summary>Whether it lets in who signs in with these words (PLAIN or XOAUTH2, decoded); null: it offers no sign-in.</summary>
     public Func<string, bool>? LetsIn { get; set; }
 
+    /// <summary>It offers STARTTLS and no sign-in, as Postfix does on port 587 before encryption. It can't encrypt.</summary>
+    public bool WantsEncryption { get; set; }
+
     /// <summary>The addresses that were offered, refused ones too.</summary>
     public ConcurrentQueue<string> Offered { get; } = new();
 
@@ -110,6 +113,7 @@ public sealed class MailServer : IAsyncDisposable
             {
                 var answer = line.ToUpperInvariant() switch
                 {
+                    ['E', ..] when WantsEncryption => "250-mail.example\r\n250 STARTTLS",
                     ['E' or 'H', ..] => LetsIn is null ? "250 mail.example" : "250-mail.example\r\n250 AUTH PLAIN XOAUTH2",
                     ['A', 'U', ..] => SignIn(line),
                     ['M', 'A', ..] => AnswerToSender,

@@ -102,6 +102,10 @@ internal sealed class PatientSmtpClient : SmtpClient
             else
                 await AuthenticateAsync(user, mail.Password, cancel);
         }
+        catch (NotSupportedException) when (!IsSecure && Capabilities.HasFlag(SmtpCapabilities.StartTLS))
+        {
+            throw new MailSetupException("The mail server offers no sign-in without encryption. Set Mail:UseTls to true.");
+        }
         catch (NotSupportedException)
         {
             throw new MailSetupException(

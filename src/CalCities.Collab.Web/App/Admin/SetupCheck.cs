@@ -141,8 +141,8 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
         if (mail.Inbox.Host.Length == 0)
             return [];
         if (await MailProbe.ReachMailbox(mail, cancel) is { } problem)
-            return [new("Replies by email", Verdict.Problem, problem)];
-        return [new("Replies by email", Verdict.Good, $"The mailbox opens. Email to {mail.AddressFor("anything")} must arrive in it too.")];
+            return [new("Mailbox", Verdict.Problem, problem)];
+        return [new("Mailbox", Verdict.Good, $"The mailbox opens. Email to {mail.AddressFor("anything")} must arrive in it too.")];
     }
 
     private Finding[] OfFonts()

@@ -90,6 +90,7 @@ public sealed class MailProbeTests : IAsyncLifetime
     [InlineData("closed port", "Check Mail:Host, Mail:Port")]
     [InlineData("no encryption", "set Mail:UseTls to false")]
     [InlineData("password", "Check Mail:UserName and Mail:Password. (535")]
+    [InlineData("encryption off", "Set Mail:UseTls to true.")]
     [InlineData("relay", "leave out Mail:UserName")]
     [InlineData("secret", "Mail:OAuth:ClientSecret and Mail:OAuth:Scope. (invalid_client The secret has expired.)")]
     [InlineData("no secret", "needs Mail:OAuth:ClientId and Mail:OAuth:ClientSecret")]
@@ -108,6 +109,7 @@ public sealed class MailProbeTests : IAsyncLifetime
             "closed port" => () => mail.Port = ClosedPort(),
             "no encryption" => () => mail.UseTls = true,
             "password" => () => (mail.UserName, mail.Password) = ("hub", "hush"),
+            "encryption off" => () => (mail.UserName, server.WantsEncryption) = ("hub", true),
             "relay" => () => (mail.UserName, server.LetsIn) = ("hub", null),
             "secret" => () => (mail.OAuth, oauth.ClientSecret) = (oauth, "hush"),
             "no secret" => () => (mail.OAuth, oauth.ClientSecret) = (oauth, ""),

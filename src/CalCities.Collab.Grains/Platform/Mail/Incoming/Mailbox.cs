@@ -101,6 +101,8 @@ internal sealed class Mailbox : IDisposable
             when (failure is AuthenticationException or NotSupportedException || PatientSmtpClient.IsOfTheLine(failure))
         {
             tokens.Forget();
+            if (!client.IsSecure && client.Capabilities.HasFlag(ImapCapabilities.LoginDisabled))
+                throw new MailSetupException("The IMAP server takes no password without encryption. Set Mail:Inbox:UseTls to true.");
             var check = byToken ? "that the application may read this mailbox by IMAP" : "Mail:Inbox:Password";
             throw new MailSetupException($"The mailbox did not open for {user}. Check Mail:Inbox:UserName, and {check}.", failure.Message);
         }
