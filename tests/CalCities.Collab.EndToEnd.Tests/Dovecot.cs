@@ -1,16 +1,18 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using CalCities.Collab.Testing;
 using MailKit;
 using MailKit.Net.Imap;
+using MailKit.Search;
 using MailKit.Security;
 using MimeKit;
 
 namespace CalCities.Collab;
 
-/// <summary>Dovecot 2.3 on loopback, with one mailbox, run by an ordinary user.</summary>
+/// <summary>Dovecot 2.3 on loopback, with the hub's mailbox and a mayor's, run by an ordinary user.</summary>
 public sealed class Dovecot : IAsyncDisposable
 {
-    private const string User = "hub", Password = "secret";
+    public const string User = "hub", Mayor = "mayor", Password = "secret";
 
     // The tests' own temporary folder may be closed to that user.
     private readonly DirectoryInfo folder = Directory.CreateDirectory($"/tmp/collab-dovecot-{Guid.NewGuid():N}");
@@ -25,14 +27,16 @@ public sealed class Dovecot : IAsyncDisposable
         $"--Mail:Inbox:Password={Password}",
     ];
 
-    public static async Task<Dovecot> Start()
+    /// <param name="more">Lines for the end of its configuration.</param>
+    public static async Task<Dovecot> Start(string more = "")
     {
         var program = Needs.Program("Dovecot (dovecot-imapd)", "dovecot");
-        Assert.SkipUnless((await Output(program, "--version")).StartsWith("2.3", StringComparison.Ordinal), "Install Dovecot 2.3.");
+        var version = await OutsideProgram.Run(program, ["--version"]);
+        Assert.SkipUnless(version.StartsWith("2.3", StringComparison.Ordinal), "Install Dovecot 2.3.");
         var dovecot = new Dovecot();
         try
         {
-            await dovecot.Run(program);
+            await dovecot.Run(program, more);
             return dovecot;
         }
         catch
@@ -46,6 +50,19 @@ public sealed class Dovecot : IAsyncDisposable
     {
         using (message)
             await client.Inbox!.AppendAsync(message);
+    }
+
+    /// <summary>Waits for an email with this subject in the mayor's mailbox.</summary>
+    public async Task<ReceivedMail> ToMayor(string subject)
+    {
+        using var reader = new ImapClient();
+        await reader.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None);
+        await reader.AuthenticateAsync(Mayor, Password);
+        var (inbox, query) = (reader.Inbox!, SearchQuery.SubjectContains(subject));
+        await inbox.OpenAsync(FolderAccess.ReadOnly);
+        await Polling.Until($"the mayor has “{subject}”", async () => (await inbox.SearchAsync(query)).Count > 0);
+        using var message = await inbox.GetMessageAsync((await inbox.SearchAsync(query))[0]);
+        return ReceivedMail.Of(message.To.Mailboxes.Single().Address, message.ToString());
     }
 
     /// <summary>How many emails are in a folder; none while the hub hasn't made it.</summary>
@@ -68,19 +85,13 @@ public sealed class Dovecot : IAsyncDisposable
         folder.Delete(recursive: true);
     }
 
-    private static async Task<string> Output(string program, params string[] arguments)
-    {
-        var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, UseShellExecute = false };
-        using var asked = Process.Start(start)!;
-        return (await asked.StandardOutput.ReadToEndAsync()).Trim();
-    }
-
-    private async Task Run(string program)
+    private async Task Run(string program, string more)
     {
         var owner = Environment.IsPrivilegedProcess ? "nobody" : Environment.UserName;
         var settings = Path.Combine(folder.FullName, "dovecot.conf");
-        await File.WriteAllTextAsync(settings, Configuration(owner, await Output("id", "-gn", owner)));
-        await Output("chown", owner, folder.FullName);
+        await File.WriteAllTextAsync(settings, Configuration(owner, (await OutsideProgram.Run("id", ["-gn", owner])).Trim()) + more);
+        await File.WriteAllLinesAsync(Path.Combine(folder.FullName, "users"), [$"{User}:::::::", $"{Mayor}:::::::"]);
+        await OutsideProgram.Run("chown", [owner, folder.FullName]);
         process = Process.Start(new ProcessStartInfo(program, ["-F", "-c", settings])
         {
             UserName = Environment.IsPrivilegedProcess ? owner : "",
@@ -114,12 +125,12 @@ public sealed class Dovecot : IAsyncDisposable
         base_dir = {{folder}}/run
         state_dir = {{folder}}/state
         log_path = {{folder}}/log
-        mail_location = maildir:{{folder}}/mail
+        mail_location = maildir:{{folder}}/mail/%n
+        auth_username_format = %Ln
         mail_fsync = never
         protocols = imap
         listen = 127.0.0.1
         ssl = no
-        disable_plaintext_auth = no
         first_valid_uid = 1
         default_login_user = {{owner}}
         default_internal_user = {{owner}}
@@ -129,8 +140,9 @@ public sealed class Dovecot : IAsyncDisposable
           args = password={{Password}}
         }
         userdb {
-          driver = static
-          args = uid={{owner}} gid={{group}} home={{folder}}
+          driver = passwd-file
+          args = {{folder}}/users
+          default_fields = uid={{owner}} gid={{group}} home={{folder}}
         }
         service anvil {
           chroot =
@@ -139,6 +151,9 @@ public sealed class Dovecot : IAsyncDisposable
           chroot =
           inet_listener imap {
             port = {{port}}
+          }
+          inet_listener imaps {
+            port = 0
           }
         }
 

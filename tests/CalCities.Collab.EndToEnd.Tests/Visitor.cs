@@ -52,9 +52,11 @@ public sealed class Visitor : IAsyncDisposable
     }
 
     /// <summary>Signs in as a persona of the demonstration, by the form of the sign-in page, and comes to a page.</summary>
-    public async Task SignIn(string persona, string page = "/")
+    public async Task SignIn(string persona, string page = "/") => await SignIn(await HubSession.SignIn(host, persona, UserAgent), page);
+
+    /// <summary>Takes over a session's cookies, and comes to a page.</summary>
+    public async Task SignIn(HubSession session, string page)
     {
-        var session = await HubSession.SignIn(host, persona, UserAgent);
         await context.AddCookiesAsync(session.Cookies.GetAllCookies().Select(
             cookie => new Cookie { Name = cookie.Name, Value = cookie.Value, Url = host.ToString(), HttpOnly = cookie.HttpOnly }));
         await Page.GotoAsync(page);

@@ -20,6 +20,8 @@ public static class Needs
         return Server!;
     }
 
+    public static void Root(string program) => Assert.SkipUnless(Environment.IsPrivilegedProcess, $"Run as root to test with {program}.");
+
     /// <summary>A Debug build has no Brotli files and no descriptions in the API's reference.</summary>
     public static void ReleaseBuild() => Assert.SkipUnless(
         typeof(Needs).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is "Release",

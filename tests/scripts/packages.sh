@@ -13,6 +13,12 @@ missing_packages() {
   has go || echo golang-go
   [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
   has WebKitWebDriver && has xvfb-run || echo webkit2gtk-driver xvfb xauth dbus-x11
+  has npm || echo npm
+  if is_root; then
+    for program in buildah mmdebstrap; do has $program || echo $program; done
+    has sendmail || echo postfix   # it would replace another mail server
+    [ -x /usr/lib/dovecot/lmtp ] || echo dovecot-lmtpd
+  fi
   has firefox-esr || has firefox || echo firefox-esr
   for program in nginx caddy haproxy faketime belenios-tool; do has $program || echo $program; done
 }
@@ -30,7 +36,7 @@ install_packages() {
   apt-get install -q -y --no-install-recommends "$@" ||
     for package in "$@"; do apt-get install -q -y --no-install-recommends "$package"; done
   for package in "$@"; do
-    case $package in nginx | caddy | haproxy | dovecot-imapd) systemctl disable "${package%-imapd}" 2>/dev/null ;; esac
+    case $package in nginx | caddy | haproxy | postfix | dovecot-imapd) systemctl disable "${package%-imapd}" 2>/dev/null ;; esac
   done
 }
 

@@ -1,34 +1,21 @@
 using System.Diagnostics;
 using System.Globalization;
-using CalCities.Collab.Accounts;
-using CalCities.Collab.Api;
-using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
-using CalCities.Collab.Groups;
-using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Meetings;
-using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
-using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using MimeKit;
+using static CalCities.Collab.InvitedCommittee;
 
 namespace CalCities.Collab;
 
 /// <summary>The built program between a mail server and a real IMAP mailbox.</summary>
 public sealed class ByEmailTests(Chromium chromium)
 {
-    private static readonly GroupId Eq = new("eq");
-    private static readonly ThreadId Rates = new("rates");
-    private static readonly MeetingId June = new("june");
-    private static readonly MemberId Chair = new("chair"), Mayor = new("mayor");
-    private static readonly MemberId[] Council = [new("davis-1"), new("davis-2"), new("davis-3")];
-
-    private readonly Dictionary<MemberId, HubSession> sessions = [];
+    private readonly InvitedCommittee committee = new();
 
     [Fact]
     public async Task A_mayor_who_never_signed_in_replies_accepts_an_invitation_and_is_mailed_the_decision()
@@ -37,12 +24,11 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var server = new MailServer();
         await using var database = HubDatabase.OnSqlite();
         await using var host = Prepared(database, mailbox, server);
-        await Gather(database, host.Address, _ => Task.CompletedTask);
+        await committee.Gather(database, host.Address);
         await host.Start();
         await using var chair = await SignInFromAnEmail(host, server);
 
-        await Do(Chair, Rates.Stream, new ThreadCommand.Open(Eq, null, "We need your numbers", Readers.GroupOnly));
-        await Do(Chair, Rates.Stream, new ThreadCommand.Post(new("ask"), null, null, Stance.None, "What do bins cost you?", []));
+        await committee.Ask();
         await chair.Page.GotoAsync($"/threads/{Rates}");
         await Assertions.Expect(chair.Page.Locator("#post-ask")).ToBeVisibleAsync();
         var question = await server.NextTo(AddressOf(Mayor), "We need your numbers");
@@ -61,13 +47,12 @@ public sealed class ByEmailTests(Chromium chromium)
         await AddForwardedTextAndPost(host, await server.NextTo(AddressOf(Mayor), "Check your reply"));
         await Assertions.Expect(chair.Page.Locator(".post .words:has-text('Our figures')")).ToContainTextAsync("Up by a third.");
 
-        var hall = new Place("City hall", "", "", "", true);
-        await Do(Chair, June.Stream, new MeetingCommand.Schedule(Eq, "June meeting", false, TestClock.Now.AddDays(7), hall));
+        await committee.Schedule();
         await mailbox.Deliver((await server.NextTo(AddressOf(Mayor), "You are invited")).Respond("ACCEPTED"));
         await chair.Page.GotoAsync($"/meetings/{June}");
         await Assertions.Expect(chair.Page.GetByText("1 coming, 3 needed")).ToBeVisibleAsync();
 
-        await Decide();
+        await committee.Decide();
         var decision = await server.NextTo(AddressOf(Mayor), "What was decided");
         Assert.Contains("Environmental Quality adopted “buy bins together” on “Bins”. 3 ", decision.Text, StringComparison.Ordinal);
         Assert.Equal("ledger-head.txt", decision.Message.Attachments.OfType<MimePart>().Single().FileName);
@@ -82,7 +67,7 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var database = await HubDatabase.On(kind);
         await using var host = Prepared(database, mailbox, server);
         var replies = Enumerable.Range(1, 200).Select(n => string.Create(CultureInfo.InvariantCulture, $"Reply {n:000}.")).ToList();
-        await Gather(database, host.Address, async hub =>
+        await committee.Gather(database, host.Address, async hub =>
         {
             await hub.Door.Execute(Chair, Rates, new("open"), new ThreadCommand.Open(Eq, null, "Rates", Readers.GroupOnly));
             var to = $"hub+{await hub.Services.GetRequiredService<ReplyKeys>().TagFor(new(Mayor, Rates.Value, ""))}@league.example";
@@ -107,19 +92,21 @@ public sealed class ByEmailTests(Chromium chromium)
         Task<string[]> Posts() => database.Rows("select cast(body as text) from events where kind = 'threads.posted.v1'");
     }
 
-    [Theory, InlineData("secret", "The mailbox opens."), InlineData("wrong", "The mailbox did not open for hub.")]
-    public async Task The_check_tries_the_mailbox(string password, string said)
+    [Theory]
+    [InlineData("Password=secret", " The mailbox opens.")]
+    [InlineData("Password=wrong", " The mailbox did not open for hub.")]
+    [InlineData("Host=127.0.0.2", "Set Mail:Inbox:UseTls to true.")]
+    public async Task The_check_tries_the_mailbox(string setting, string said)
     {
-        await using var mailbox = await Dovecot.Start();
+        // Without encryption, Dovecot takes a password only from its own address. To 127.0.0.2, the hub is another machine.
+        await using var mailbox = await Dovecot.Start("listen = 127.0.0.1, 127.0.0.2\n");
         await using var database = HubDatabase.OnSqlite();
 
         var (_, output, _) = await HostProcess.RunToEnd(database.Folder,
-            ["check", "--Mail:From=hub@league.example", .. mailbox.Settings[..^1], $"--Mail:Inbox:Password={password}"]);
+            ["check", "--Mail:From=hub@league.example", .. mailbox.Settings, $"--Mail:Inbox:{setting}"]);
 
         Assert.Contains(said, output, StringComparison.Ordinal);
     }
-
-    private static string AddressOf(MemberId member) => $"{member}@city.example";
 
     private static HostProcess Prepared(HubDatabase database, Dovecot mailbox, MailServer server) => HostProcess.Prepared(database,
     [
@@ -158,60 +145,5 @@ public sealed class ByEmailTests(Chromium chromium)
         await OnPage.Press(chair, "Sign in on this device");
         await Assertions.Expect(chair.Page).ToHaveURLAsync($"{host.Address}me/notices#groups");
         return chair;
-    }
-
-    /// <summary>A committee of five, three of them from one five-seat council. All were invited.</summary>
-    private async Task Gather(HubDatabase database, Uri host, Func<TestHub, Task> more)
-    {
-        await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.AddInboxMailer<NoOutbox>(),
-            ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
-        var (program, davis) = (new Actor.Program("test"), CityId.OfName("Davis"));
-        await hub.Found(Eq.Value, "Environmental Quality");
-        await hub.Door.Execute(program, davis, new("city"), new CityCommand.Register("Davis", "Yolo", new("sacramento-valley")));
-        await hub.Door.Execute(program, davis, new("size"), new CityCommand.SizeBody(LocalBody.Council, 5));
-        await hub.Join(Chair.Value, "Mayor", "Arcata", seats: (Eq, Role.Chair));
-        await hub.Join(Mayor.Value, "Mayor", "Biggs", seats: (Eq, Role.Member));
-        foreach (var member in Council)
-        {
-            await hub.Join(member.Value, "Council Member", "Davis", seats: (Eq, Role.Member));
-            await hub.Door.Execute(program, member, new("sit"), new MemberCommand.Sit(new(davis, LocalBody.Council)));
-        }
-
-        foreach (var member in Council.Concat([Chair, Mayor]))
-        {
-            await hub.Services.GetRequiredService<IAccountBook>().Keep([(member, AddressOf(member))]);
-            await hub.Services.GetRequiredService<AccountDirectory>().NoteInvited(member, TestClock.Now);
-        }
-
-        foreach (var member in new[] { Chair, Council[0], Council[1] })
-            sessions[member] = HubSession.With(host, await hub.Cookies(member));
-        await hub.CaughtUp();
-        await hub.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
-        await more(hub);
-    }
-
-    private async Task Decide()
-    {
-        await Do(Chair, June.Stream, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Bins", null, null, [])));
-        await Do(Chair, June.Stream, new MeetingCommand.PostAgenda());
-        await Do(Chair, June.Stream, new MeetingCommand.OpenRoll(Eq));
-        foreach (var member in sessions.Keys)
-            await Do(member, June.Stream, new MeetingCommand.CheckIn(member, member, false));
-        await Do(Chair, June.Stream, new MeetingCommand.CallToOrder());
-        await Do(Chair, June.Stream, new MeetingCommand.CallItem(1));
-        await Do(Council[0], June.Stream, new MeetingCommand.MakeMotion(Council[0], MotionKind.Main, new(null, "", "buy bins together")));
-        await Do(Council[1], June.Stream, new MeetingCommand.SecondMotion(1, Council[1]));
-        await Do(Chair, June.Stream, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        foreach (var member in sessions.Keys)
-            await Do(member, June.Stream, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
-        await Do(Chair, June.Stream, new MeetingCommand.CloseVote(1));
-        await Do(Chair, June.Stream, new MeetingCommand.Adjourn());
-    }
-
-    private async Task Do(MemberId by, StreamId to, ICommand command)
-    {
-        await using var client = await sessions[by].Connect(default);
-        var answer = await client.Execute(to, Guid.NewGuid().ToString("N"), command, default);
-        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
     }
 }
