@@ -1,5 +1,9 @@
 # One host of the hub. Build from the solution's folder: docker build -f docker/Dockerfile -t calcities-collab .
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+# Another runtime image needs apt-get, bash, time zones, and a user whose id is in APP_UID.
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
+ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0
+
+FROM $SDK_IMAGE AS build
 WORKDIR /source
 COPY .editorconfig Directory.Build.props Directory.Build.targets Directory.Packages.props global.json ./
 COPY src src
@@ -12,7 +16,7 @@ COPY packaging/notices packaging/notices
 RUN dotnet publish src/CalCities.Collab.Web -c Release --use-current-runtime -p:PublishReadyToRun=true -o /app \
   && packaging/notices/write.sh /app >/app/THIRD-PARTY-NOTICES.txt
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM $RUNTIME_IMAGE
 # For names in PDF files whose scripts the hub's own font lacks.
 RUN apt-get update && apt-get install -y --no-install-recommends fonts-noto-core fonts-noto-cjk \
   && rm -rf /var/lib/apt/lists/*

@@ -6,10 +6,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
+using static CalCities.Collab.OutsideProgram;
 
 namespace CalCities.Collab;
 
-/// <summary>The files in docker/, read by the real tools. Nothing here needs a Docker engine, so no image is built or run.</summary>
+/// <summary>The files in docker/, read by the real tools. <see cref="ImageTests"/> builds and runs the image.</summary>
 [Long]
 public sealed class ContainersTests : IDisposable
 {
@@ -22,8 +23,8 @@ public sealed class ContainersTests : IDisposable
     [Fact]
     public async Task Compose_builds_no_tag_twice_and_opens_only_the_proxy_and_only_to_this_computer()
     {
-        var images = (await Compose("--images")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        var file = await Resolved();
+        var images = (await Compose.Config("--images")).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var file = await Compose.Resolved();
 
         Assert.Equal(images.Distinct(), images);
         Assert.Equal(
@@ -38,7 +39,7 @@ public sealed class ContainersTests : IDisposable
     [Fact]
     public async Task Each_host_is_told_its_own_address_the_proxys_network_its_database_and_folders_that_are_volumes()
     {
-        var file = await Resolved();
+        var file = await Compose.Resolved();
         var database = file["services"]!["db"]!["environment"]!;
 
         Assert.Distinct(Hosts.Select(host => Settings(file, host)["Cluster:Address"]));
@@ -60,7 +61,7 @@ public sealed class ContainersTests : IDisposable
     [Fact]
     public async Task Every_setting_for_backups_extracts_the_mailbox_and_OAuth_is_passed_and_none_that_the_hub_does_not_read()
     {
-        var file = await Resolved();
+        var file = await Compose.Resolved();
         var wanted = HubSettings.All.Select(setting => setting.Name)
             .Where(name => Regex.IsMatch(name, "^(Backups|Extracts|Mail:OAuth|Mail:Inbox|SignIn:Oidc):"));
 
@@ -78,7 +79,7 @@ public sealed class ContainersTests : IDisposable
         await using var database = HubDatabase.OnSqlite();
         await using var host = HostProcess.Prepared(
             database, "--Cluster:Address=127.0.0.1", $"--Backups:Folder={folder}/backups", $"--Extracts:Folder={folder}/extracts");
-        foreach (var (name, value) in (await Resolved())["services"]!["host-a"]!["environment"]!.AsObject())
+        foreach (var (name, value) in (await Compose.Resolved())["services"]!["host-a"]!["environment"]!.AsObject())
             host.Variables[name] = $"{value}";
 
         await host.Start();
@@ -100,7 +101,7 @@ public sealed class ContainersTests : IDisposable
 
         Assert.Equal($"{here["Properties"]}", $"{inImage["Properties"]}");
         Assert.Equal(Resources(here), Resources(inImage));
-        Assert.All(lines.Where(line => line.StartsWith("FROM ", StringComparison.Ordinal)),
+        Assert.All(lines.Where(line => line.StartsWith("ARG ", StringComparison.Ordinal)),
             line => Assert.Equal($"{here["Properties"]!["TargetFramework"]}", $"net{line.Split(' ', ':')[2]}"));
 
         string Made(string below) => Directory.CreateDirectory(Path.Combine(folder, below)).FullName;
@@ -157,32 +158,6 @@ public sealed class ContainersTests : IDisposable
     private static IConfigurationRoot Settings(JsonNode file, string host) => new ConfigurationBuilder().AddInMemoryCollection(
         file["services"]![host]!["environment"]!.AsObject().Select(
             pair => KeyValuePair.Create(pair.Key.Replace("__", ":", StringComparison.Ordinal), (string?)pair.Value))).Build();
-
-    private async Task<JsonNode> Resolved() => JsonNode.Parse(await Compose("--format", "json"))!;
-
-    /// <summary>"docker compose config", by the plugin's own program, with an engine's address where none can be.</summary>
-    private async Task<string> Compose(params string[] arguments)
-    {
-        const string Install = "Docker Compose 2 or later (docker-compose-plugin)";
-        var program = Needs.Program(
-            Install, "/usr/libexec/docker/cli-plugins/docker-compose", "/usr/lib/docker/cli-plugins/docker-compose", "docker-compose");
-        Assert.SkipWhen((await Run(program, ["version", "--short"])).StartsWith("1.", StringComparison.Ordinal), $"Install {Install}.");
-        return await Run(program, ["-f", Docker("compose.yaml"), "config", .. arguments],
-            ("COLLAB_DB_PASSWORD", "secret"), ("DOCKER_HOST", $"unix://{folder}/no-engine"));
-    }
-
-    private static async Task<string> Run(string program, string[] arguments, params (string Name, string Value)[] variables)
-    {
-        var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true };
-        start.RedirectStandardError = true;
-        foreach (var (name, value) in variables)
-            start.Environment[name] = value;
-        using var process = Process.Start(start)!;
-        var said = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, string.Concat(said));
-        return said[0];
-    }
 
     /// <summary>HAProxy with its file, on loopback, in front of two servers that answer with what they were told.</summary>
     private sealed class ProxiedHosts : IAsyncDisposable
