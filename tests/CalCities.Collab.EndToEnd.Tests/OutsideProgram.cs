@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Globalization;
 
 namespace CalCities.Collab;
 
@@ -41,8 +42,10 @@ internal sealed class OutsideProgram : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        process.Kill(entireProcessTree: true);
-        await process.WaitForExitAsync();
+        // Buildah ends its container on SIGTERM, but leaves it running when it is killed.
+        if (!process.HasExited)
+            await Run("kill", ["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]);
+        await process.WaitForExitAsync().WaitAsync(Effort.Patience);
         process.Dispose();
         TestContext.Current.TestOutputHelper?.WriteLine(Output);
     }

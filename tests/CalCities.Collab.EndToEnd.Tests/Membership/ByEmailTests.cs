@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using CalCities.Collab.Conversations;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
