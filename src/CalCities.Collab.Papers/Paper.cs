@@ -76,6 +76,11 @@ public sealed record PaperRun(string Text, PaperLook Look = PaperLook.Plain)
 {
     /// <summary>Where they link to; null for plain words.</summary>
     public string? Address { get; init; }
+
+    /// <summary>The words around a change, since screen readers pass over a line through or under it. Null for other runs.</summary>
+    public (string Before, string After)? Marks() => Look is PaperLook.Struck or PaperLook.Added && !string.IsNullOrWhiteSpace(Text)
+        ? (Look == PaperLook.Struck ? "[struck: " : "[added: ", "]")
+        : null;
 }
 
 public enum PaperLook

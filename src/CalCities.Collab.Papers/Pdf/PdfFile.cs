@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Security;
+using System.Text;
 using static CalCities.Collab.Papers.PdfOutput;
 
 namespace CalCities.Collab.Papers;
@@ -12,7 +14,10 @@ public sealed record PdfBookmark(string Title, PaperPlace To, ImmutableArray<Pdf
         this with { To = To with { Page = To.Page + pages }, Below = [.. Below.Select(bookmark => bookmark.MovedBy(pages))] };
 }
 
-/// <summary>Writes a tagged PDF: its pages, bookmarks and catalog.</summary>
+/// <summary>
+/// Writes a tagged PDF: its pages, bookmarks and catalog. It claims PDF/UA-1 unless a copied page comes without its tags. A file with that
+/// claim also gets a checksum, by which a packet recognizes it.
+/// </summary>
 public sealed class PdfFile(Stream target)
 {
     private readonly List<string> layers = [], layersOff = [];
@@ -47,11 +52,24 @@ public sealed class PdfFile(Stream target)
         var layered = layers.Count == 0
             ? ""
             : $" /OCProperties <</OCGs [{string.Join(' ', layers)}] /D <</OFF [{string.Join(' ', layersOff)}]>>>>";
+        var conforms = pages.All(page => page.Insert is not { Sheet.Tagged: null });
+        var metadata = Output.WriteStream("/Type /Metadata /Subtype /XML", Encoding.UTF8.GetBytes(Metadata(title, conforms)));
         var catalog = Output.Write($"<</Type /Catalog /Pages {Reference(tree)} /Outlines {Reference(outline)} {writer.Finish()} "
             + $"{(bookmarks.IsEmpty ? "" : "/PageMode /UseOutlines ")}"
-            + $"/Lang (en-US) /ViewerPreferences <</DisplayDocTitle true>>{layered}>>");
-        Output.Finish(catalog, Output.Write($"<</Title {Text(title)} /Producer (CalCities Collab)>>"));
+            + $"/Metadata {Reference(metadata)} /Lang (en-US) /ViewerPreferences <</DisplayDocTitle true>>{layered}>>");
+        Output.Finish(catalog, Output.Write($"<</Title {Text(title)} /Producer (CalCities Collab)>>"), withChecksum: conforms);
     }
+
+    /// <summary>The title and the claim in XMP (ISO 14289-1, 5 and 7.1). The packet's id is the same in every file.</summary>
+    private static string Metadata(string title, bool conforms) => $"""
+        <?xpacket begin="" id="W5M0MpCehiHzreSzNTczkc9d"?>
+        <x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+        <rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:pdfuaid="http://www.aiim.org/pdfua/ns/id/">
+        <dc:title><rdf:Alt><rdf:li xml:lang="x-default">{SecurityElement.Escape(Printable.Of(title))}</rdf:li></rdf:Alt></dc:title>
+        {(conforms ? "<pdfuaid:part>1</pdfuaid:part>" : "")}
+        </rdf:Description></rdf:RDF></x:xmpmeta>
+        <?xpacket end="r"?>
+        """;
 
     /// <summary>Writes bookmarks of one level, and returns the entries by which their parent names them.</summary>
     private string WriteBookmarks(ImmutableArray<PdfBookmark> bookmarks, int parent, PdfPageWriter pages, bool isFolded = false)

@@ -15,26 +15,28 @@ internal sealed class PdfFonts(PdfOutput output)
     private readonly Dictionary<PaperFace, Used> fonts = [];
 
     /// <summary>The instructions that draw these glyphs. X and y are their baseline's start, from the bottom left.</summary>
-    public string Draw(Glyphs glyphs, float size, float x, float y)
+    public string Draw(Glyphs glyphs, float size, float x, float y, bool hasActualText)
     {
         if (!fonts.TryGetValue(glyphs.Face, out var font))
             font = fonts[glyphs.Face] = new(fonts.Count, []);
         var (drawing, run) = (new StringBuilder($"BT /F{Numbers(font.Number)} {Points(size)} Tf\n"), new StringBuilder());
+        var ids = Array.ConvertAll(glyphs.Ids, id => id == 0 ? glyphs.Face.Box : id);
         float? pen = null;
         var bounds = glyphs.Starts.Select(start => (int)start).Append(glyphs.Text.Length).Distinct().Order().ToList();
         for (int first = 0, end; first < glyphs.Ids.Length; first = end)
         {
             end = first + glyphs.Starts.Skip(first).TakeWhile(start => start == glyphs.Starts[first]).Count();
             var from = (int)glyphs.Starts[first];
-            var letters = Encoding.UTF8.GetString(glyphs.Text.AsSpan(from..bounds[bounds.BinarySearch(from) + 1]));
+            var letters = Encoding.UTF8.GetString(glyphs.Text.AsSpan(from..bounds[bounds.BinarySearch(from) + 1]))
+                .Replace('\uFEFF', '\u2060');   // PDF/UA allows only the newer of these two word joiners.
 
             // Several glyphs for one letter, or a glyph that stands for two different letters, need the text spelled out.
-            var isSpelled = end - first > 1 || font.Letters.GetValueOrDefault(glyphs.Ids[first], letters) != letters;
+            var isSpelled = !hasActualText && (end - first > 1 || font.Letters.GetValueOrDefault(ids[first], letters) != letters);
             if (isSpelled)
                 Put($"/Span <</ActualText {Text(letters)}>> BDC");
             for (var at = first; at < end; at++)
             {
-                var (id, place) = (glyphs.Ids[at], glyphs.Places[at]);
+                var (id, place) = (ids[at], glyphs.Places[at]);
                 if (pen is null || Math.Abs(place.X - pen.Value) > Tolerance || place.Y != 0)
                     Put($"1 0 0 1 {Points(x + place.X * size)} {Points(y + place.Y * size)} Tm");
                 font.Letters.TryAdd(id, letters);

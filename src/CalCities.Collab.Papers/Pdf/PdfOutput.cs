@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
+using System.IO.Hashing;
 using System.Text;
 
 namespace CalCities.Collab.Papers;
@@ -7,7 +8,11 @@ namespace CalCities.Collab.Papers;
 /// <summary>Writes a PDF's numbered objects in any order, and at the end the table that finds them (ISO 32000-1, 7.5).</summary>
 public sealed class PdfOutput
 {
+    /// <summary>From a file's checksum to its end. An edit that is appended to the file pushes the checksum further back.</summary>
+    private const int MaxTail = 110;
+
     private readonly Stream target;
+    private readonly XxHash128 checksum = new();
 
     /// <summary>By object number; 0 for one that was never written.</summary>
     private readonly List<long> offsets = [0];
@@ -31,6 +36,13 @@ public sealed class PdfOutput
     /// <summary>A title or a bookmark, in any script.</summary>
     public static string Text(string text) => Bytes(Encoding.BigEndianUnicode.GetBytes($"\uFEFF{text}"));
 
+    /// <summary>True if the file ends with the checksum that <see cref="Finish"/> gave it. It shows edits, and is no signature.</summary>
+    public static bool HasChecksum(ReadOnlySpan<byte> file)
+    {
+        var at = file.LastIndexOf("/ID ["u8);
+        return at >= 0 && file.Length - at <= MaxTail && file[at..].StartsWith(Encoding.ASCII.GetBytes(IdOf(XxHash128.Hash(file[..at]))));
+    }
+
     /// <summary>The number of an object that others refer to before it is written.</summary>
     public int Reserve()
     {
@@ -50,8 +62,7 @@ public sealed class PdfOutput
     {
         var number = Begin(reserved);
         Put($"<<{entries} /Length {Numbers(data.Length)}>>\nstream\n");
-        target.Write(data);
-        Length += data.Length;
+        Put(data);
         Put("\nendstream\nendobj\n");
         return number;
     }
@@ -69,15 +80,18 @@ public sealed class PdfOutput
         return WriteStream($"{entries} /Filter /FlateDecode", packed.ToArray());
     }
 
-    public void Finish(int catalog, int information)
+    public void Finish(int catalog, int information, bool withChecksum = false)
     {
         var start = Length;
         Put($"xref\n0 {Numbers(offsets.Count)}\n");
         foreach (var offset in offsets)
             Put(offset == 0 ? "0000000000 65535 f \n" : FormattableString.Invariant($"{offset:D10} 00000 n \n"));
-        Put($"trailer\n<</Size {Numbers(offsets.Count)} /Root {Reference(catalog)} /Info {Reference(information)}>>\n");
-        Put($"startxref\n{Numbers(start)}\n%%EOF\n");
+        Put($"trailer\n<</Size {Numbers(offsets.Count)} /Root {Reference(catalog)} /Info {Reference(information)} ");
+        Put(withChecksum ? IdOf(checksum.GetCurrentHash()) : "");
+        Put($">>\nstartxref\n{Numbers(start)}\n%%EOF\n");
     }
+
+    private static string IdOf(byte[] hash) => $"/ID [{Bytes(hash)} {Bytes(hash)}]";
 
     private int Begin(int? reserved)
     {
@@ -87,9 +101,12 @@ public sealed class PdfOutput
         return number;
     }
 
-    private void Put(string text)
+    private void Put(string text) => Put(Encoding.Latin1.GetBytes(text));
+
+    private void Put(ReadOnlySpan<byte> bytes)
     {
-        target.Write(Encoding.Latin1.GetBytes(text));
-        Length += text.Length;
+        target.Write(bytes);
+        checksum.Append(bytes);
+        Length += bytes.Length;
     }
 }

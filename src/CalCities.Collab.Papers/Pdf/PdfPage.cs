@@ -43,6 +43,9 @@ public sealed record PdfText(float X, float Y, string Text, float Size, PaperLoo
 
     public PdfLink? Link { get; init; }
 
+    /// <summary>What is read aloud and copied in their place; null for the words themselves.</summary>
+    public string? ActualText { get; init; }
+
     /// <summary>As in CSS: 0xRRGGBB.</summary>
     public int Color { get; init; }
 }

@@ -31,10 +31,12 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
             Draw(text, page.Height - text.Y, numbers[index]);
 
         var sheet = page.Insert is null ? picture : $" /XObject <</Sheet {Reference(page.Insert.Sheet.Form)}>>";
+        var drawn = Encoding.ASCII.GetBytes(drawing.ToString());
+        var contents = page.Insert is { Sheet.Tagged: { } tagged }
+            ? ContentsOf(page, page.Insert, tagged, foot: drawn)
+            : $"/Resources <</Font {Reference(fontList)}{sheet}>> /Contents {Reference(output.WritePacked("", drawn))}";
         output.Write(
-            $"<</Type /Page /Parent {Reference(parent)} /MediaBox [{Numbers(0, 0, page.Width, page.Height)}] "
-            + $"/Resources <</Font {Reference(fontList)}{sheet}>> "
-            + $"/Contents {Reference(output.WritePacked("", Encoding.ASCII.GetBytes(drawing.ToString())))} "
+            $"<</Type /Page /Parent {Reference(parent)} /MediaBox [{Numbers(0, 0, page.Width, page.Height)}] {contents} "
             + $"/Annots [{string.Join(' ', links.Select(Reference))}] {structure.EndPage()}>>",
             numbers[index]);
     }
@@ -56,17 +58,41 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
         return (scale, (page.Width - sheet.Width * scale) / 2, FootHeight + (room - sheet.Height * scale) / 2);
     }
 
+    /// <summary>A tagged sheet becomes the page itself, where readers look for tags. The foot is a form, with fonts of its own.</summary>
+    private string ContentsOf(PdfPage page, PdfInsert insert, TaggedSheet tagged, byte[] foot)
+    {
+        var (scale, left, bottom) = Fitted(insert, page);
+        var name = $"/Foot{Numbers(tagged.Drawings.Length)}";   // A page from an earlier packet has a foot already.
+        var form = output.WritePacked(
+            $"/Subtype /Form /BBox [{Numbers(0, 0, page.Width, page.Height)}] /Resources <</Font {Reference(fontList)}>>", foot);
+        var before = output.WriteStream("", Encoding.ASCII.GetBytes($"q {Numbers(scale, 0, 0, scale, left, bottom)} cm"));
+        var after = output.WriteStream("", Encoding.ASCII.GetBytes($"Q /Artifact BMC {name} Do EMC"));
+        return $"/Resources <</Font {tagged.Fonts} /XObject <<{string.Join(' ', tagged.Drawings)} {name} {Reference(form)}>>>> "
+            + $"/Contents [{Reference(before)} {Reference(insert.Sheet.Form)} {Reference(after)}]";
+    }
+
     private void Draw(PdfInsert insert, PdfPage page, int index)
     {
         var (scale, left, bottom) = Fitted(insert, page);
-        drawing.Append(structure.Begin(insert.Tag, numbers[index]))
-            .Append("q ").Append(Numbers(scale, 0, 0, scale, left, bottom)).Append(" cm /Sheet Do Q EMC\n");
-        foreach (var (area, ahead, address, border) in insert.Sheet.Links)
+        if (insert.Sheet.Tagged is { } tagged)
         {
+            // Its instructions already have these operators, with the same numbers.
+            foreach (var tag in tagged.Tags)
+                _ = structure.Begin(structure.Within(insert.Tag, tag), numbers[index]);
+        }
+        else
+        {
+            drawing.Append(structure.Begin(insert.Tag, numbers[index]))
+                .Append("q ").Append(Numbers(scale, 0, 0, scale, left, bottom)).Append(" cm /Sheet Do Q EMC\n");
+        }
+
+        foreach (var copied in insert.Sheet.Links)
+        {
+            var (area, ahead, address, border) = copied;
             var box = Numbers(left + area.Left * scale, bottom + area.Bottom * scale, left + area.Right * scale, bottom + area.Top * scale);
             var link = new PdfLink(ahead is { } pages ? new(index + pages) : null, address);
             var name = address ?? FormattableString.Invariant($"Page {index + ahead + 1}");
-            AddLink(link, name, new("Link", insert.Tag), $"/Rect [{box}] {border}", numbers[index]);
+            AddLink(link, name, structure.Within(insert.Tag, copied.Tag ?? new("Link")), $"/Rect [{box}] {border}", numbers[index]);
         }
     }
 
@@ -87,13 +113,17 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
         int[] parts = [text.Color >> 16, text.Color >> 8 & 0xFF, text.Color & 0xFF];
         var color = Numbers([.. parts.Select(part => Math.Round(part / 255d, 3))]);
         drawing.Append(structure.Begin(text.Tag, page)).Append(color).Append(" rg\n");
+
+        // Its tag has these words too, but some readers ignore tags.
+        if (text.ActualText is { } spoken)
+            drawing.Append("/Span <</ActualText ").Append(Text(spoken)).Append(">> BDC\n");
         foreach (var glyphs in type!.Set(text.Text, isBold))
         {
-            drawing.Append(fonts.Draw(glyphs, text.Size, x, y));
+            drawing.Append(fonts.Draw(glyphs, text.Size, x, y, hasActualText: text.ActualText is not null));
             x += glyphs.Width * text.Size;
         }
 
-        drawing.Append("EMC\n");
+        drawing.Append(text.ActualText is null ? "EMC\n" : "EMC EMC\n");
         if (text is { Link: null, Look: PaperLook.Plain or PaperLook.Bold })
             return;
         var (width, line) = (text.Size * type.WidthOf(text.Text.TrimEnd(), isBold), text.Look == PaperLook.Struck ? text.Size * 0.3 : -1.6);

@@ -28,6 +28,9 @@ internal sealed class PaperFace
     /// <summary>The letters and digits of its file's name.</summary>
     public string Name { get; }
 
+    /// <summary>Drawn for a letter that no font has. PDF/UA forbids the font's own box, glyph 0 (ISO 14289-1, 7.21.8).</summary>
+    public ushort Box => (ushort)(shaper.TryGetGlyph((int)'▯', out var glyph) || shaper.TryGetGlyph((int)'?', out glyph) ? glyph : 0);
+
     /// <summary>Null where there is no such file, or it is no font.</summary>
     public static PaperFace? Open(string path)
     {

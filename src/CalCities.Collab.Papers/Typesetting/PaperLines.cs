@@ -38,12 +38,16 @@ internal sealed partial class PaperLines(Typesetter type)
             var blank = new PdfText(0, 0, "", size, run.Look) { Tag = tag };
             if (run.Address is not null && tag is not null)
                 blank = blank with { Tag = new("Link", tag), Link = new(null, run.Address) };
-            var parts = Pieces(run.Text).SelectMany(piece => WidthOf(piece.TrimEnd()) > most ? Letters(WidthOf, piece, most) : [piece]);
-            foreach (var part in parts)
+            var parts = Pieces(run.Text).SelectMany(piece => WidthOf(piece.TrimEnd()) > most ? Letters(WidthOf, piece, most) : [piece])
+                .ToArray();
+            var spoken = Spoken(run, parts);
+            if (spoken is not null && tag is not null)
+                blank = blank with { Tag = new(blank.Link is null ? "Span" : "Link", tag) { ActualText = string.Concat(spoken) } };
+            foreach (var (index, part) in parts.Index())
             {
                 if (x > 0 && x + WidthOf(part.TrimEnd()) > most)
                     EndLine();
-                Add(blank with { X = x, Text = x == 0 ? part.TrimStart() : part });
+                Add(blank with { X = x, Text = x == 0 ? part.TrimStart() : part, ActualText = spoken?[index] });
                 x += WidthOf(x == 0 ? part.TrimStart() : part);
             }
 
@@ -61,9 +65,14 @@ internal sealed partial class PaperLines(Typesetter type)
         void Add(PdfText word)
         {
             if (words is [.., { } last] && (last.Look, last.Tag) == (word.Look, word.Tag))
-                words[^1] = last with { Text = last.Text + word.Text };
+            {
+                var spoken = last.ActualText is null ? null : last.ActualText + word.ActualText;
+                words[^1] = last with { Text = last.Text + word.Text, ActualText = spoken };
+            }
             else if (word.Text.Length > 0)
+            {
                 words.Add(word);
+            }
         }
 
         void EndLine()
@@ -71,6 +80,20 @@ internal sealed partial class PaperLines(Typesetter type)
             lines.Add(words.DrainToImmutable());
             x = 0;
         }
+    }
+
+    /// <summary>The parts of a change, with its marks on the first and last word. Null for other runs.</summary>
+    private static string[]? Spoken(PaperRun run, string[] parts)
+    {
+        if (run.Marks() is not var (before, after))
+            return null;
+        string[] spoken = [.. parts];
+        var (first, last) = (Array.FindIndex(parts, IsWord), Array.FindLastIndex(parts, IsWord));
+        spoken[first] = before + spoken[first];
+        spoken[last] = spoken[last].Insert(spoken[last].TrimEnd().Length, after);
+        return spoken;
+
+        static bool IsWord(string part) => !string.IsNullOrWhiteSpace(part);
     }
 
     /// <summary>A web address that is written out is a link too.</summary>

@@ -59,7 +59,7 @@ public static class PaperWord
     {
         PaperPart.Heading heading => [Styled($"Heading{heading.Level}", heading.Text)],
         PaperPart.Paragraph paragraph =>
-            [new Paragraph([new ParagraphProperties(new SpacingBetweenLines { After = apart }), .. paragraph.Runs.Select(Of)])],
+            [new Paragraph([new ParagraphProperties(new SpacingBetweenLines { After = apart }), .. paragraph.Runs.SelectMany(Marked)])],
         PaperPart.Lines block => block.Texts.Select((text, place) => new Paragraph(
             new ParagraphProperties(
                 new SpacingBetweenLines { After = place == block.Texts.Length - 1 ? apart : "0" },
@@ -73,7 +73,7 @@ public static class PaperWord
             new ParagraphProperties(
                 new SpacingBetweenLines { After = place == points.Items.Length - 1 ? apart : "0" },
                 new Indentation { Left = "360", Hanging = "360" }),
-            new Run(new Text(points.SignOf(place)), new TabChar()), .. item.Select(Of),
+            new Run(new Text(points.SignOf(place)), new TabChar()), .. item.SelectMany(Marked),
         ])),
         PaperPart.NewPage => [new Paragraph(new Run(new Break { Type = BreakValues.Page }))],
         _ => throw new System.Diagnostics.UnreachableException($"{part.GetType().Name} is written nowhere."),
@@ -99,6 +99,10 @@ public static class PaperWord
         new([properties, .. texts.Select(text => new TableCell(new Paragraph(Of(new PaperRun(text, look)))))]);
 
     private static Paragraph Styled(string style, string text) => new(new ParagraphProperties(new ParagraphStyleId { Val = style }), Of(new PaperRun(text)));
+
+    /// <summary>The marks show. Hidden text isn't read aloud, and some views leave out the struck words of a tracked change.</summary>
+    private static IEnumerable<Run> Marked(PaperRun run) =>
+        run.Marks() is var (before, after) ? [Of(new PaperRun(before)), Of(run), Of(new PaperRun(after))] : [Of(run)];
 
     private static Run Of(PaperRun run)
     {

@@ -76,13 +76,13 @@ internal sealed class PacketPaper
         }
     }
 
-    /// <summary>An upload loses its own tags. Each page is read in the order of its drawing, and a scan says what it is.</summary>
+    /// <summary>Only a hub's file keeps its tags. Other pages are read in the order of their drawing, and a scan says so.</summary>
     private static IEnumerable<PdfPage> PagesOf(Entry file)
     {
         var whole = new PdfTag("Part");
         return file.Sheets.Select((sheet, index) => PdfPage.Of(new(sheet, file.Copy!.Readability == PdfReadability.Scan
             ? new("Figure", whole) { Alt = FormattableString.Invariant($"Scanned page {index + 1} of {file.Name}") }
-            : new("Div", whole))));
+            : sheet.Tagged is null ? new("Div", whole) : whole)));
     }
 
     private static PaperPart Below(PaperPart part, int levels) =>

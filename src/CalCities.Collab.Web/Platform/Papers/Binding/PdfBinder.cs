@@ -56,9 +56,12 @@ internal sealed class PdfBinder(Stream target)
             var navigation = new PdfNavigation(source, found.Select(one => one.Reference));
             var copier = new PdfPageCopier(source, annotations, navigation, file.Output);
             var (sheets, start) = (ImmutableArray.CreateBuilder<PdfSheet>(), Length);
+
+            // The hub has no validator, so another program's claim of PDF/UA counts for nothing.
+            var tags = PdfOutput.HasChecksum(content) ? new PdfOwnTags(source) : null;
             foreach (var (number, page) in pages.Index())
             {
-                sheets.Add(copier.Copy(page, number));
+                sheets.Add(tags is null ? copier.Copy(page, number) : copier.Copy(page, number, tags));
                 if (Length - start > MaxCopyBytes)
                     return (null, PdfRefusals.TooDetailed);
             }

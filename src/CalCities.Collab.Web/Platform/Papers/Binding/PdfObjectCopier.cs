@@ -30,6 +30,8 @@ internal sealed class PdfObjectCopier(PdfSource source, PdfOutput output)
         _ => "null",
     };
 
+    public string Entry(KeyValuePair<string, IToken> entry) => $"{Name(entry.Key)} {Copy(entry.Value)}";
+
     public void WriteWaiting()
     {
         while (waiting.TryDequeue(out var reference))
@@ -63,8 +65,7 @@ internal sealed class PdfObjectCopier(PdfSource source, PdfOutput output)
             + (isUnnamedForm ? " /Subtype /Form" : "");
     }
 
-    private string Entries(IEnumerable<KeyValuePair<string, IToken>> entries) =>
-        string.Join(' ', entries.Select(entry => $"{Name(entry.Key)} {Copy(entry.Value)}"));
+    private string Entries(IEnumerable<KeyValuePair<string, IToken>> entries) => string.Join(' ', entries.Select(Entry));
 
     /// <summary>Told by values and not by keys alone, since a font or a letter may be called "JS" or "EF".</summary>
     private bool IsLeftBehind(DictionaryToken dictionary) =>

@@ -55,6 +55,17 @@ internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations
         return new(whole, width * unit, height * unit, [.. LinksOf(page, number, TransformationMatrix.FromArray(matrix)).Take(MaxLinks)]);
     }
 
+    /// <summary>Copies a page that a hub wrote, with its tags. It is upright and has no markup.</summary>
+    public PdfSheet Copy(DictionaryToken page, int number, PdfOwnTags tags)
+    {
+        var (box, resources) = (VisibleBoxOf(page), source.Get<DictionaryToken>(page, "Resources"));
+        var drawings = (source.Get<DictionaryToken>(resources, "XObject") ?? DictionaryToken.Empty).Data.Select(objects.Entry);
+        var tagged = new TaggedSheet(tags.OfPage(page), objects.Copy(PdfSource.Raw(resources, "Font")), [.. drawings]);
+        objects.WriteWaiting();
+        var links = LinksOf(page, number, TransformationMatrix.Identity, tags).Take(MaxLinks);
+        return new(output.WriteStream("/Filter /FlateDecode", Packed(page)), box.Width, box.Height, [.. links]) { Tagged = tagged };
+    }
+
     /// <summary>The file's layers, and those of them that are turned off and must stay so.</summary>
     public (string[] All, string[] Off) CopyLayers()
     {
@@ -86,13 +97,16 @@ internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations
     private static PdfRectangle? Transformed(PdfRectangle box, TransformationMatrix matrix) =>
         PdfSource.Around([.. new[] { box.BottomLeft, box.BottomRight, box.TopLeft, box.TopRight }.Select(one => matrix.Transform(one))]);
 
-    private IEnumerable<SheetLink> LinksOf(DictionaryToken page, int number, TransformationMatrix upright)
+    private IEnumerable<SheetLink> LinksOf(DictionaryToken page, int number, TransformationMatrix upright, PdfOwnTags? tags = null)
     {
         foreach (var link in annotations.Visible(page).Where(annotation => source.Name(annotation, "Subtype") is "Link"))
         {
             var (target, address) = (navigation.PageOf(link), navigation.AddressOf(link));
             if ((target is not null || address is not null) && Transformed(PlaceOf(link), upright) is { } area)
-                yield return new((area.Left, area.Bottom, area.Right, area.Top), target - number, address, BorderOf(link));
+            {
+                var corners = (area.Left, area.Bottom, area.Right, area.Top);
+                yield return new(corners, target - number, address, BorderOf(link)) { Tag = tags?.OfLink(link) };
+            }
         }
     }
 
@@ -115,7 +129,7 @@ internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations
         return left < right && bottom < top ? new(left, bottom, right, top) : paper;
     }
 
-    private int CopyContents(DictionaryToken page, PdfRectangle box)
+    private byte[] Packed(DictionaryToken page)
     {
         using var packed = new MemoryStream();
         using (var packer = new ZLibStream(packed, CompressionLevel.Fastest, leaveOpen: true))
@@ -128,9 +142,14 @@ internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations
             }
         }
 
+        return packed.ToArray();
+    }
+
+    private int CopyContents(DictionaryToken page, PdfRectangle box)
+    {
         var resources = objects.Copy(PdfSource.Raw(page, "Resources") ?? DictionaryToken.Empty);
         var group = PdfSource.Raw(page, "Group") is { } transparency ? $" /Group {objects.Copy(transparency)}" : "";
-        return output.WriteStream($"{FormOf(box)} /Resources {resources}{group} /Filter /FlateDecode", packed.ToArray());
+        return output.WriteStream($"{FormOf(box)} /Resources {resources}{group} /Filter /FlateDecode", Packed(page));
     }
 
     /// <summary>An annotation's picture and the matrix that fits it into its place (ISO 32000-1, 12.5.5); null if none shows.</summary>
