@@ -13,6 +13,7 @@ missing_packages() {
   has go || echo golang-go
   [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
   has WebKitWebDriver && has xvfb-run || echo webkit2gtk-driver xvfb xauth dbus-x11
+  has orca && has xdotool && has chromium || echo orca at-spi2-core xdotool chromium
   has firefox-esr || has firefox || echo firefox-esr
   for program in nginx caddy haproxy faketime belenios-tool; do has $program || echo $program; done
 }
@@ -34,8 +35,18 @@ install_packages() {
   done
 }
 
+# Debian has no veraPDF. Without micromamba its test is skipped, and says what to install.
+install_verapdf() {
+  local folder=$PWD/artifacts/verapdf
+  export PATH=$PATH:$folder/bin
+  ! has verapdf && has micromamba || return 0
+  say 'Installing veraPDF'
+  micromamba create -q -y -p "$folder" --override-channels -c conda-forge verapdf=1.31.79 >/dev/null </dev/null
+}
+
 install_missing() {
   local as_root missing
+  [ $suite != long ] || install_verapdf
   missing=($(missing_packages))
   if [ ${#missing[@]} -gt 0 ]; then
     as_root=(bash -c)
