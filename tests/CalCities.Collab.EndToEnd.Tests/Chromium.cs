@@ -16,13 +16,17 @@ public sealed class Chromium : IAsyncDisposable
     // The machine may have no network beyond loopback, so the browser makes no calls of its own; a sandbox needs a user that is not root.
     private static readonly string[] Flags =
     [
-        "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
+        "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
         "--disable-background-networking", "--disable-component-update", "--disable-sync",
         // Pages of a few seconds gain nothing from more processes or from optimized scripts.
         "--in-process-gpu", "--enable-features=NetworkServiceInProcess2", "--js-flags=--max-opt=1 --min-semi-space-size=32",
         // Full Chromium loads two pages of its own for each visitor's address bar, which takes longer than most visits.
         $"--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,{DisabledByPlaywright}",
     ];
+
+    // A window of its own shows its pages to a screen reader, and looks up no name.
+    private static readonly string[] DesktopFlags =
+        ["--force-renderer-accessibility", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
 
     // The shell is the same engine without the browser's own windows, which cost more than our pages.
     private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
@@ -42,6 +46,9 @@ public sealed class Chromium : IAsyncDisposable
     private Task<IBrowser>? browser;
 
     public Chromium() => Assertions.SetDefaultExpectTimeout((float)Effort.Patience.TotalMilliseconds);
+
+    /// <summary>The environment of a display on which it opens real windows; null for the shared headless browser.</summary>
+    public IReadOnlyDictionary<string, string>? Desktop { get; init; }
 
     /// <summary>Someone new in front of a browser of their own, at this host, with nothing remembered.</summary>
     public async Task<Visitor> Visit(Uri host, VisitorSettings? settings = null)
@@ -77,14 +84,22 @@ public sealed class Chromium : IAsyncDisposable
     /// <summary>Launched for the first visitor. Where there is no browser, the visitor's test is skipped.</summary>
     private Task<IBrowser> Browser()
     {
-        var executable = Needs.Program("Chromium (chromium-headless-shell)", Names);
+        var executable = Desktop is null
+            ? Needs.Program("Chromium (chromium-headless-shell)", Names)
+            : Needs.Program("Chromium (chromium)", Names[1..]);
         lock (launching)
             return browser ??= Launch();
 
         async Task<IBrowser> Launch()
         {
             playwright = await Playwright.CreateAsync();
-            return await playwright.Chromium.LaunchAsync(new() { ExecutablePath = executable, Args = Flags });
+            return await playwright.Chromium.LaunchAsync(new()
+            {
+                ExecutablePath = executable,
+                Args = Desktop is null ? ["--headless", .. Flags] : [.. DesktopFlags, .. Flags],
+                Headless = Desktop is null,
+                Env = Desktop,
+            });
         }
     }
 }

@@ -77,7 +77,7 @@ public sealed partial class ThreadPageTests
         await Post(chair, thread, "n9", "Said to a full hall.");
 
         await Assertions.Expect(reader.Posts()).ToContainTextAsync("Said to a full hall.");
-        Assert.Equal("1 new post", await reader.Page.Locator(".room > [role=status]").TextContentAsync());
+        Assert.Matches("^New post by .+, ", await reader.Page.Locator(".room > [role=status]").TextContentAsync());
         await Assertions.Expect(reader.Page.Locator(".room")).ToHaveAttributeAsync("data-count", "9");
         await Assertions.Expect(reader.Page.Locator(".about [data-post=n2]")).ToHaveCountAsync(1);
         await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n2"), "Off topic"));

@@ -67,6 +67,8 @@ internal sealed class DiscussionModel
             Reader = Reader.WithRights(viewer.Standing, view, isPage);
         if (isMoreThanPosts)
             PlaceLines();
+        if (byOthers == 1)
+            return $"New post by {added.First(post => post.Author != viewer.Member).By.DisplayName}";
         return byOthers == 0 ? null : Plural.Of(byOthers, "new post");
     }
 

@@ -9,9 +9,38 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string Sentence, (int Vote, bool IsVoid) Result)
 {
+    /// <summary>About fifteen seconds of speech.</summary>
+    private const int MaxMotionLength = 250;
+
     private static readonly Spoken Nothing = new(0, null, 0, "", default);
 
+    /// <summary>The latest motion, which is said once when it is made and once when it is seconded.</summary>
+    private (int Number, bool IsSeconded) Motion { get; init; }
+
+    /// <summary>The subject on which conflicts of interest were asked for. A motion doesn't end that question.</summary>
+    private string? Called { get; init; }
+
     public static Spoken After(Spoken? before, Room room)
+    {
+        var spoken = OfVote(before, room) with { Motion = before?.Motion ?? default };
+        if (room.Session is not { Top: { } top } session || top.Motion < spoken.Motion.Number)
+            return spoken;
+        spoken = spoken with { Motion = (top.Motion, top.Second is not null) };
+        if (before is null || session.Vote is not null || spoken.Motion == before.Motion || spoken.Result != before.Result)
+            return spoken;
+        var made = top.Motion == before.Motion.Number ? "" : $"{MeetingWords.Of(top.Kind, session.Rules)} by {top.MovedBy}{WordsOf(top)}. ";
+        return spoken with { Sentence = $"{made}{(top.Second is null ? "" : "Seconded.")}".TrimEnd() };
+    }
+
+    /// <summary>An amendment's words are those of the whole motion, and make sense only as a redline.</summary>
+    private static string WordsOf(StatedMotion motion) => motion.Words.InWords() switch
+    {
+        "" => "",
+        { Length: <= MaxMotionLength } words when motion.Kind != MotionKind.Amend => $": “{words}”",
+        _ => ". Read it under On the floor",
+    };
+
+    private static Spoken OfVote(Spoken? before, Room room)
     {
         if (room.Session is not { } session)
             return Nothing;
@@ -22,7 +51,8 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true })
         {
             var called = MeetingWords.Calendar(room.Plan.CalendarUp(session)) ?? room.Subject;
-            return new(session.Votes.LastVote, null, 0, $"{called} is called. If you have a conflict of interest, say so now.", result);
+            var question = $"{called} is called. If you have a conflict of interest, say so now.";
+            return before.Called == called ? before : new(session.Votes.LastVote, null, 0, question, result) { Called = called };
         }
 
         if (session.Vote is not { } vote)

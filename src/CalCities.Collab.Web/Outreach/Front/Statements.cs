@@ -50,16 +50,18 @@ internal static class Statements
         # What we aim for
         The hub is built to meet WCAG 2.1, level AA. Its pages are made for keyboards, screen readers, phones and text at twice the size.
 
-        It follows your device’s light or dark setting. The PDF files that it writes have tags for screen readers.
+        It follows your device’s light or dark setting. The manual says [what a screen reader announces](/help/screen-readers).
 
         # How it is checked
-        Automated tests check its pages. It has had no outside audit, and no test by people who use screen readers.
+        Automated tests check its pages. Others post, vote in a roll call and follow a hearing by keyboard, with the screen reader Orca
+        in Chromium on Linux. Each kind of PDF that the hub writes passes veraPDF’s automatic checks for PDF/UA-1.
+
+        It has had no outside audit, no test by people who use screen readers, and none with JAWS, NVDA, VoiceOver or TalkBack.
 
         # Known limits
         - Uploaded files and pictures are only as accessible as their authors made them.
-        - In an agenda packet, an uploaded PDF loses its tags. The packet links to the original.
+        - In an agenda packet, a PDF from another program loses its tags. That packet isn’t PDF/UA, and links to the original.
         - Video and captions come from other services.
-        - With a hundred or more people in a discussion, a screen reader hears of new posts up to 20 seconds late.
         - The hub is in English only.
 
         # If something is in your way

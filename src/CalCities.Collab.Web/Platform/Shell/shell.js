@@ -217,6 +217,7 @@ function reveal() {
     const unfold = target.closest('.card')?.querySelector(':scope > .unfold');
     unfold?.setAttribute('aria-expanded', 'true');
     if (unfold || (scrollY === 0 && target.getBoundingClientRect().top > innerHeight / 2)) target.scrollIntoView();
+    if (target.id === 'ballot' && !document.activeElement.matches(`${fields}, ${acting}`)) target.focus({ preventScroll: true });
 }
 const revealAgain = () => { revealed = null; setTimeout(reveal); };
 new MutationObserver(reveal).observe(document.body, { childList: true, subtree: true });

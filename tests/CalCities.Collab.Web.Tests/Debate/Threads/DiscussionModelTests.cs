@@ -52,8 +52,8 @@ public sealed class DiscussionModelTests
     {
         var model = Open(3);
 
-        Assert.Equal("1 new post", model.Apply(Write(1), Me, Today));
-        Assert.Equal("1 new post", model.Apply(Write(1), Me, Today));
+        Assert.Equal($"New post by {By.DisplayName}", model.Apply(Write(1), Me, Today));
+        Assert.Equal($"New post by {By.DisplayName}", model.Apply(Write(1), Me, Today));
         Assert.Equal((null, false), (model.Apply(view, Me, Today), model.HasWritten));
         Assert.Equal((null, true), (model.Apply(Write(1, "me"), Me, Today), model.HasWritten));
     }
@@ -82,13 +82,13 @@ public sealed class DiscussionModelTests
         Assert.Equal("post-p1 post-p2 post-p3", Sent(view));
         Assert.Null(Sent(view));
         Assert.Equal("post-p2", Sent(Record(new ThreadEvent.Agreed(new("p2"), By))));
-        Assert.Equal("post-p4 1 new post", Sent(Write(1)));
+        Assert.Equal($"post-p4 New post by {By.DisplayName}", Sent(Write(1)));
         model.ApplyDisplayAction("hide", view.Posts[0]);
         Assert.Equal(("", "post-p1"), (Sent(view), Assert.Single(rows.DrawnByBlazor).Anchor));
         model.CloseForm();
         Assert.Equal("post-p1", Sent(view));
         model.SetFilter(new(PostKind.MostAgreed, ""));
-        Assert.Equal("1 new post", Sent(Write(1)));
+        Assert.Equal($"New post by {By.DisplayName}", Sent(Write(1)));
 
         string? Sent(ThreadView now)
         {

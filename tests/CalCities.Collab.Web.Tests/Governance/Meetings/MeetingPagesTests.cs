@@ -180,7 +180,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
 
         await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await Shows(elsewhere, "a[href='/meetings/june#ballot'][data-tab-title='Vote now']", "Vote now June meeting");
-
+        await Shows(elsewhere, "[aria-live]", "Vote now: June meeting");
         elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june"));
         await Shows(elsewhere, "a");
         elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june/record"));

@@ -63,6 +63,22 @@ public sealed partial class RoomTests
     }
 
     [Fact]
+    public void A_motion_and_its_second_are_each_spoken_and_the_ballot_is_described_by_its_question()
+    {
+        var called = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.CallItem(1));
+        var moved = Do(called, Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "to write")));
+        var seconded = Do(moved, Ben, new MeetingCommand.SecondMotion(1, Ben.Member));
+        var open = Do(seconded, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+
+        var spoken = Spoken.After(Spoken.After(null, RoomOf(called, Ben)), RoomOf(moved, Ben));
+        Assert.Equal("Main motion by Mayor, Arcata: “to write”.", spoken.Sentence);
+        Assert.Equal(spoken, Spoken.After(spoken, RoomOf(moved, Ben)));
+        Assert.Equal("Seconded.", Spoken.After(spoken, RoomOf(seconded, Ben)).Sentence);
+        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ben)));
+        Assert.Equal("“to write”", Words(card.Find($"#{card.Find("#ballot").GetAttribute("aria-describedby")}")));
+    }
+
+    [Fact]
     public void A_result_is_spoken_once_when_the_vote_has_ended_and_not_again_on_the_next_item()
     {
         var next = Do(Do(VoteOpen(TallyPolicy.Live), Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Water", null, null, []))), Clerk, new MeetingCommand.PostAgenda());

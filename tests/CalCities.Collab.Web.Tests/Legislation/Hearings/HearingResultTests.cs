@@ -126,6 +126,18 @@ public sealed class HearingResultTests : HearingMailHost
     }
 
     [Fact]
+    public async Task A_screen_reader_is_told_what_was_taken_back_and_not_the_report_before_it_again()
+    {
+        using var davis = await Host.Browser((await OnCall(Position.Watch)).Mayor);
+        var last = Assert.Single((await View()).Bills, bill => bill.Last is not null).Last!;
+
+        await Do(Staff, Hearing, new HearingCommand.Strike(last.Entry));
+
+        var announced = (await davis.Read(Page)).QuerySelectorAll("[data-says]").Select(part => part.GetAttribute("data-says"));
+        Assert.Equal($"AB 9001: taken back: {HearingWords.Of(last.Moment)}.", string.Concat(announced));
+    }
+
+    [Fact]
     public async Task A_position_that_asks_for_no_vote_offers_no_call()
     {
         using var davis = await Host.Browser((await OnCall(Position.Watch)).Mayor);

@@ -66,7 +66,8 @@ class Composer {
         this.mentions = new Map([...saved.known, ...this.draft.known]);
         if (this.draft.text !== defaultValue) this.box.value = this.draft.text + (value === defaultValue ? '' : `\n${value}`);
         if (this.box.textLength && document.activeElement !== this.box) this.box.selectionStart = this.box.textLength;
-        if (this.choice && chosen === 'None') this.choice.value = this.draft.stance;
+        // Setting a list, even to the value that it has, can move a screen reader there.
+        if (this.choice && chosen === 'None' && this.draft.stance !== chosen) this.choice.value = this.draft.stance;
         this.names = suggestNames({
             box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.mentions,
             owner: () => this.owner, taken: () => this.readFields(), warn: (/** @type {string} */ sentence) => this.say(sentence),
@@ -289,7 +290,7 @@ class Composer {
         this.draft = { ...this.draft, key, text: '', stance: 'None', known: [], citation: null };
         this.mentions.clear();
         this.box.value = '';
-        if (this.choice) this.choice.value = 'None';
+        if (this.choice && this.choice.value !== 'None') this.choice.value = 'None';
         this.say('');
         this.root.toggleAttribute('data-open', false);
         if (!this.settings.isEdit) this.root.dispatchEvent(new CustomEvent('posted', { bubbles: true, detail }));

@@ -10,7 +10,8 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Hearings;
 
 /// <param name="Call">The address of the call card, where one is offered.</param>
-public sealed record OwnVoteLine(string Words, string? Call);
+/// <param name="Announcements">For screen readers, in place of the words: a line for each vote, so that only a new one is spoken.</param>
+public sealed record OwnVoteLine(string Words, string? Call, string? Announcements = null);
 
 /// <summary>What a hearing's page says of each city's own legislators. It is worked out once for a city.</summary>
 internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackground background, bool isLive)
@@ -54,7 +55,7 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
             .. from person in background.Legislature.Representing(city)
                let record = Record(person)
                where record is not null || (Sits(person) && !calls.Exists(call => call.Person == person))
-               select new OwnVoteLine($"Your {person.TitledName} {record ?? "sits on this committee"}.", null),
+               select new OwnVoteLine($"Your {person.TitledName} {record ?? "sits on this committee"}.", null, Announcements(person)),
         ];
         return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
     }
@@ -64,9 +65,16 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
 
     private bool Sits(Legislator person) => background.Members?.All.Any(member => member.Legislator == person.Id) is true;
 
+    private IEnumerable<(BillHeard Bill, Ballot Ballot)> CastBy(Legislator person) =>
+        votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null);
+
+    private string Announcements(Legislator person) => string.Join('\n',
+        from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.Last?.Entry)).TakeLast(MaxBills)
+        select $"Your {person.TitledName} {VerbOf(vote.Bill, vote.Ballot)} on {vote.Bill.Number}.");
+
     private string? Record(Legislator person)
     {
-        var cast = votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null).ToList();
+        var cast = CastBy(person).ToList();
         if (cast.Count == 0)
             return null;
         var byBallot = cast.Take(MaxBills)

@@ -33,11 +33,28 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     /// <summary>Further back, a bill's row would change with every result of a suspense file.</summary>
     private const int MaxCounted = 50;
 
+    /// <summary>These go to every watcher with each vote.</summary>
+    private const int MaxTakenBack = 10;
+
     /// <summary>The bill with the latest report.</summary>
     public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
 
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
     public BillInFile? Featured => UpNow ?? Latest;
+
+    /// <summary>For screen readers: what was taken back, and the latest report. One that is the latest again is no news.</summary>
+    public IEnumerable<string> Announcements()
+    {
+        var struck = (from bill in Bills
+                      from entry in bill.Heard.Entries
+                      where entry.StruckBy is not null
+                      orderby entry.Entry
+                      select (bill.Heard.Number, entry.Entry, entry.Moment)).ToList();
+        foreach (var (number, _, moment) in struck.TakeLast(MaxTakenBack))
+            yield return $"{number}: taken back: {HearingWords.Of(moment).TrimEnd('.')}.";
+        if (Latest is { Heard: var heard } && struck.TrueForAll(one => one.Entry < heard.Last!.Entry))
+            yield return $"{heard.Number}: {HearingWords.LastOf(heard).TrimEnd('.')}.";
+    }
 
     internal static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
     {

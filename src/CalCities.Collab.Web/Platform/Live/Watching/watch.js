@@ -1,6 +1,6 @@
 // Keeps a page without a circuit up to date. The hub sends the parts that have changed as HTML, and a heartbeat every five seconds.
 //   data-into="id"      on a part that comes and goes: the list that it belongs in
-//   data-says="words"   on a part: announced when the words change
+//   data-says="words"   on a part: each line of the words is announced when it is new
 //   data-copy-of="id"   on a personal element: it repeats the text of that shared one
 //   data-while-live     on words that are true only while the page is connected
 import { parse, update } from './patch.js';
@@ -20,6 +20,26 @@ export function say(words, stays) {
   if (!stays) fading = setTimeout(() => { said.textContent = ''; }, 8000);
 }
 
+// An announcement stays for a while, or the next one would replace it before a screen reader has taken it.
+const news = [], shortestStay = 3000;
+let isHolding = false;
+function sayNews() {
+  isHolding = news.length > 0;
+  if (!isHolding) return;
+  say(news.splice(0).join(' '));
+  setTimeout(sayNews, shortestStay);
+}
+
+/** @param {string} now @param {string} before */
+function announce(now = '', before = '') {
+  const known = before.split('\n');
+  for (const line of now.split('\n').filter(Boolean)) {
+    if (known.includes(line)) known.splice(known.indexOf(line), 1);
+    else news.push(line);
+  }
+  if (!isHolding) sayNews();
+}
+
 function setState(state) {
   const words = problems[state] ?? '';
   if (problem.textContent !== words) [problem.textContent, problem.hidden] = [words, !words];
@@ -34,7 +54,7 @@ function show(id, html) {
   if (html === null) return shown?.remove();
   const sent = parse(html);
   for (const clock of sent.querySelectorAll('count-down')) clock.setAttribute('now', new Date(Date.now() + hubIsAheadBy).toISOString());
-  if (sent.dataset.says && sent.dataset.says !== shown?.dataset.says) say(sent.dataset.says);
+  announce(sent.dataset.says, shown?.dataset.says);
   if (shown) update(shown, sent, ['open', 'aria-pressed']);
   else document.getElementById(sent.dataset.into)?.append(sent);
 }
