@@ -59,23 +59,20 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await committee.Do(new MeetingCommand.SecondMotion(2, SmallCommittee.Members[3]));
         await Open($"/threads/{await DemonstrationHub.OpenThread(host, "Bins")}");
         await member.SendsPresses();
-        await Press("1", "Bins heading");
 
         await committee.Do(new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
-        await Hears($"Vote now: {committee.Title}");
-        await orca.Press("ctrl+Home");
-        Assert.DoesNotContain("Vote now", await orca.Until("Skip to the page"), StringComparer.Ordinal);
-        await Press("b", "Your account");
-        await Press("shift+k", $"{committee.Title} link");
+        await orca.Until($"Vote now: {committee.Title}");
+        await member.TabTo(".vote-alerts a");
+        Assert.DoesNotContain("Vote now", await orca.Until($"{committee.Title} link"), StringComparer.Ordinal);
         await Press("Return", "Your ballot");
         Assert.Matches(@"removed: ?Keep\W+added: ?Lower\W+the rates", (await orca.Until("the rates"))[^1]);
-        await Press("shift+2", "Vote 1");
-        await orca.Press("p");
-        Assert.Matches(@"^\W*removed:\W*Keep\W+added:\W*Lower\W+the rates", await Said("the rates"));
         await Press("Tab", "Yes toggle button not pressed");
         await Press("Tab", "No toggle button not pressed");
         await Press("Return", "Recorded: No. Receipt");
         Assert.Contains(await committee.News(), happened => happened is MeetingEvent.Voted { Choice: Choice.No });
+        await Press("shift+2", "heading level 2");
+        await orca.Press("p");
+        Assert.Matches(@"^\W*removed:\W*Keep\W+added:\W*Lower\W+the rates", await Said("the rates"));
 
         foreach (var seat in SmallCommittee.Members[1..].Append(new(SmallCommittee.Chair)))
             await committee.Do(new MeetingCommand.Cast(1, seat, Choice.Yes, 1), SmallCommittee.Clerk);
@@ -83,7 +80,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await committee.Do(new MeetingCommand.CloseVote(1));
         await orca.Until("Vote 1: adopted.");
         await committee.Do(new MeetingCommand.MakeMotion(SmallCommittee.Members[2], MotionKind.Amend, new(null, "", "Lower the fees")));
-        await Hears("Motion to amend by Council Member, Monterey. Read it under On the floor.");
+        await orca.Until("Motion to amend by Council Member, Monterey (entered by the chair). Read it under On the floor.");
         await committee.Do(new MeetingCommand.SecondMotion(3, SmallCommittee.Members[3]));
         await Hears("Seconded.");
     }

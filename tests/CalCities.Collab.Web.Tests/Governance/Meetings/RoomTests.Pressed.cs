@@ -71,7 +71,7 @@ public sealed partial class RoomTests
         var open = Do(seconded, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
 
         var spoken = Spoken.After(Spoken.After(null, RoomOf(called, Ben)), RoomOf(moved, Ben));
-        Assert.Equal("Main motion by Mayor, Arcata: “to write”.", spoken.Sentence);
+        Assert.Equal("Basic motion by Mayor, Arcata: “to write”.", spoken.Sentence);
         Assert.Equal(spoken, Spoken.After(spoken, RoomOf(moved, Ben)));
         Assert.Equal("Seconded.", Spoken.After(spoken, RoomOf(seconded, Ben)).Sentence);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ben)));
