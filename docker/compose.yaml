@@ -67,6 +67,7 @@ services:
       Backups__Folder: /hub/backups
       Backups__At: ${COLLAB_BACKUPS_AT:-02:30}
       Backups__Keep: ${COLLAB_BACKUPS_KEEP:-14}
+      Backups__CopyProgram: ${COLLAB_BACKUPS_COPY_PROGRAM:-}
       Extracts__Folder: /hub/extracts
       Extracts__Address: ${COLLAB_EXTRACTS_ADDRESS:-}
       Extracts__At: ${COLLAB_EXTRACTS_AT:-21:45}

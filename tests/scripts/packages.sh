@@ -44,18 +44,21 @@ install_packages() {
   done
 }
 
-# Debian has no veraPDF. Without micromamba its test is skipped, and says what to install.
-install_verapdf() {
-  local folder=$PWD/artifacts/verapdf
+# from_conda_forge PROGRAM VERSION: for what Debian lacks. Without micromamba its tests are skipped, and say what to install.
+from_conda_forge() {
+  local folder=$PWD/artifacts/$1
   export PATH=$PATH:$folder/bin
-  ! has verapdf && has micromamba || return 0
-  say 'Installing veraPDF'
-  micromamba create -q -y -p "$folder" --override-channels -c conda-forge verapdf=1.31.79 >/dev/null </dev/null
+  ! has "$1" && has micromamba || return 0
+  say "Installing $1"
+  micromamba create -q -y -p "$folder" --override-channels -c conda-forge "$1=$2" >/dev/null </dev/null
 }
 
 install_missing() {
   local as_root missing
-  [ $suite != long ] || install_verapdf
+  if [ $suite = long ]; then
+    from_conda_forge verapdf 1.31.79
+    from_conda_forge docker-compose 5.5.1
+  fi
   missing=($(missing_packages))
   if [ ${#missing[@]} -gt 0 ]; then
     as_root=(bash -c)
