@@ -11,7 +11,7 @@ internal static class HubSettings
 
     public static readonly Setting Address = new(
         "Hub:Address", "The address that members open. Allowed names, HTTPS and the links in emails follow from it.",
-        "https://hub.example.org", "Only this computer can open the hub, and emails have no address to link to.")
+        "https://hub.example.org", "Unless AllowedHosts is set, only this computer can open the hub or the links in its emails.")
     { Form = Form.Site, IsExpected = true };
 
     public static readonly Setting LogFormat = new("Logs:Format", "How the log is written: a line of text or of JSON for each event.",
@@ -26,8 +26,8 @@ internal static class HubSettings
             "Host=localhost;Database=collab;Username=collab;Password=secret", "SQLite in data/collab.db, below the current folder.")
         { IsSecret = true },
         new("urls", "Where the hub listens.", "http://127.0.0.1:5080", "http://localhost:5080") { Form = Form.Listeners },
-        new("Proxy:Networks", "Proxies on other machines, whose word on who is calling is believed.", "10.0.0.5;10.1.0.0/24",
-            "Only a proxy on this machine is believed.") { Form = Form.Networks },
+        new("Proxy:Networks", "Proxies on other machines whose X-Forwarded headers the hub trusts.", "10.0.0.5;10.1.0.0/24",
+            "Only a proxy on this machine is trusted.") { Form = Form.Networks },
         new("AllowedHosts", "More names that browsers may call the hub by.", "hub.example.org;intranet",
             "The name in Hub:Address, and this computer’s own."),
         new("Live:WarmUp", "Does nothing. It is accepted because released settings files have it.", "false", "The same.")
@@ -36,7 +36,7 @@ internal static class HubSettings
             "On while neither a database nor Hub:Address is set.") { Form = Form.Switch },
         new("Demo:Small", "Fills the demonstration with a dozen bills and a few groups’ business, as tests do.", "true",
             "It has all of its content.") { Form = Form.Switch },
-        new("Demo:Actors", "Other officials write, report and vote while someone is looking. A real hub refuses to start with it.", "false",
+        new("Demo:Actors", "Simulated officials post, report and vote while the demonstration is in use. A real hub refuses it.", "false",
             "On in a demonstration.") { Form = Form.Switch },
 
         new("Mail:Host", "The mail server.", "smtp.example.org", "Invitations, sign-in links, notices and digests wait unsent.")
@@ -64,7 +64,8 @@ internal static class HubSettings
         new("Mail:Inbox:Port", "Its port: 993 is encrypted from the start, others by STARTTLS.", "143", "993") { Form = Form.Port },
         new("Mail:Inbox:Address", "That mailbox’s address. It must also take hub+anything@example.org.", "hub@example.org",
             "The address in Mail:From.") { Form = Form.BareAddress, Needs = ["Mail:Inbox:Host"] },
-        new("Mail:Inbox:UserName", "The account at the IMAP server.", "hub", "Mail:Inbox:Address, or else as for sending."),
+        new("Mail:Inbox:UserName", "The account at the IMAP server.", "hub",
+            "The first of these that you set: Mail:Inbox:Address, Mail:UserName, Mail:From."),
         new("Mail:Inbox:Password", "Its password.", "secret", "Mail:OAuth, or else Mail:Password.") { IsSecret = true },
         new("Mail:Inbox:UseTls", "Turn it off only for an IMAP server on this machine.", "false", "Encrypted.") { Form = Form.Switch },
 
@@ -78,8 +79,8 @@ internal static class HubSettings
 
         new("Backups:Folder", "Where the hub writes a backup each night, and after meetings and elections.", "/var/lib/collab/backups",
             "No backup is made unless you make it.") { IsExpected = true },
-        new("Backups:At", "When, in California time.", "03:15", "02:30") { Form = Form.Time },
-        new("Backups:Keep", "Of how many days they are kept.", "30", "14") { Form = Form.Number(1) },
+        new("Backups:At", "The time of the daily backup, in California time.", "03:15", "02:30") { Form = Form.Time },
+        new("Backups:Keep", "How many days of backups to keep.", "30", "14") { Form = Form.Number(1) },
         new("Backups:CopyProgram", "A program that copies a backup to another machine. It gets the file’s path.", "/usr/bin/collab-copy",
             "The hub makes no copies."),
 
@@ -90,11 +91,13 @@ internal static class HubSettings
         new("Extracts:Address", "The zip to check every hour and download when it has changed. {day} stands for Mon, Tue and so on.",
             "https://downloads.leginfo.legislature.ca.gov/pubinfo_daily_{day}.zip", "Bills change only when someone uploads an extract.")
         { Form = Form.Link, IsExpected = true },
-        new("Extracts:At", "When the evening’s file is due, in California time.", "22:30", "21:45") { Form = Form.Time },
+        new("Extracts:At", "When the Legislature’s nightly extract is expected, in California time. Hourly checks count from then.",
+            "22:30", "21:45") { Form = Form.Time },
 
         new("Cluster:Address", "Where other hosts on the same PostgreSQL reach this one. They ask for no password: keep it private.",
             "10.0.0.11", "127.0.0.1") { Form = Form.IpAddress },
-        new("Cluster:SiloPort", "Its port, another for each host on one machine.", "11112", "11111") { Form = Form.Port },
+        new("Cluster:SiloPort", "The port for traffic between hosts. Hosts on the same machine need different ports.", "11112", "11111")
+        { Form = Form.Port },
 
         new("Limits:WritingPerMinute", "Posts and edits that one person may send in a minute on one host.", "40", "20")
         { Form = Form.Number(1) },
