@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using CalCities.Collab.Testing;
 
 namespace CalCities.Collab;
 
@@ -48,6 +47,7 @@ internal sealed class ThrowawayMachine(Process holder, string id) : IAsyncDispos
     {
         var start = new ProcessStartInfo(program, arguments)
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
-using CalCities.Collab.Voting;
 
 namespace CalCities.Collab;
 
@@ -50,6 +49,8 @@ public sealed class LostServerTests : IDisposable
 
         await using var next = await ThrowawayMachine.Start(mounted);
         await next.Run(findOtherMachine);
+        var refusal = await next.Run("! collab-restic connect copies@copies.example.org", "a typo\na typo\n");
+        Assert.Contains("have another password", refusal, StringComparison.Ordinal);
         await Follow(next, "Restore from restic", PasswordTwice);
 
         await IsBack(next, evidence);

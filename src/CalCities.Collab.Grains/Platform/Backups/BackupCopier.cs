@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using Dapper;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -39,8 +40,12 @@ internal sealed class BackupCopier(
         if (!File.Exists(file) || (failed is { } last && last.File == file && Clock.GetElapsedTime(last.Timestamp) < Pause))
             return null;
         var made = backup.At.ToUnixTimeMilliseconds();
-        return await RecoveryMark.Copied.Read(database) == made ? null : (file, made);
+        return await RecoveryMark.Copied.Read(database) == made || await IsUnused() ? null : (file, made);
     }
+
+    /// <summary>A new server that is started before its restore must not make its empty database the latest copy.</summary>
+    private Task<bool> IsUnused() =>
+        database.Read(connection => connection.ExecuteScalarAsync<bool>("select not exists (select 1 from members_list)"));
 
     private async Task TryCopy(CancellationToken cancel)
     {
@@ -65,7 +70,8 @@ internal sealed class BackupCopier(
     private async Task RunProgram(string file, CancellationToken cancel)
     {
         var name = backups.Value.CopyProgram.Trim();
-        using var program = Process.Start(new ProcessStartInfo(name, [file]) { RedirectStandardError = true })!;
+        var start = new ProcessStartInfo(name, [file]) { UseShellExecute = false, RedirectStandardError = true };
+        using var program = Process.Start(start)!;
         try
         {
             var errors = program.StandardError.ReadToEndAsync(cancel);

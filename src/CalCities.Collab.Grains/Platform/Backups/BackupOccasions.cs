@@ -7,7 +7,10 @@ namespace CalCities.Collab.Backups;
 /// <summary>A backup follows each such event in streams of this type. A slice registers its own as singletons.</summary>
 public sealed record BackupOccasion(string StreamType, Type Event);
 
-/// <summary>Finds those events, and reads each part of the log once.</summary>
+/// <summary>Finishes work that the backup should include.</summary>
+public delegate Task BeforeBackup(CancellationToken cancel);
+
+/// <summary>Finds the occasions, and reads each part of the log once.</summary>
 internal sealed class BackupOccasions(IHubDatabase database, IEnumerable<BackupOccasion> occasions)
 {
     private long searched, latest;

@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Ledger;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -12,7 +11,7 @@ namespace CalCities.Collab.Backups;
 /// </summary>
 internal sealed class BackupSchedule(
     HubDatabaseSetting setting, IHubDatabase database, IAudit audit, AuditQueries entries, BackupOccasions occasions,
-    IOptions<BackupSettings> backups, TimeProvider clock, ILogger<BackupSchedule> logger, Notary? notary = null)
+    IOptions<BackupSettings> backups, TimeProvider clock, ILogger<BackupSchedule> logger, BeforeBackup? prepare = null)
     : PeriodicJob(TimeSpan.FromSeconds(5), clock, logger)
 {
     /// <summary>Who acts, in the audit.</summary>
@@ -62,9 +61,8 @@ internal sealed class BackupSchedule(
 
     private async Task BackUp(bool isDaily, CancellationToken cancel)
     {
-        // The backup should hold the receipt of a meeting's last vote.
-        if (notary is not null)
-            await Attempt(nameof(Notary), notary.CatchUp, cancel);
+        if (prepare is not null)
+            await Attempt(nameof(BeforeBackup), prepare.Invoke, cancel);
         var file = Folder.FileFor(Clock.GetUtcNow(), isDaily);
         var made = await new DatabaseMaintenance(setting, Clock).WriteAndReadBack(file, cancel);
         await audit.Note(Actor, AuditActions.BackedUp, $"{made.InWords} {file}");

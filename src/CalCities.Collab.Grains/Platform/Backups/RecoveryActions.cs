@@ -1,12 +1,11 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Backups;
 
 /// <summary>What an admin does about backups and a restore. The caller checks the right.</summary>
-public sealed class RecoveryActions(IHubDatabase database, IOutbox outbox, IAudit audit, TimeProvider clock)
+public sealed class RecoveryActions(IHubDatabase database, IAudit audit, TimeProvider clock)
 {
     public async Task RequestBackup(MemberId admin)
     {
@@ -15,12 +14,12 @@ public sealed class RecoveryActions(IHubDatabase database, IOutbox outbox, IAudi
     }
 
     /// <summary>False if email was not held.</summary>
-    /// <param name="discardUntil">Emails that were due by then are discarded; null sends them.</param>
-    public async Task<bool> ReleaseEmail(MemberId admin, DateTimeOffset? discardUntil)
+    /// <param name="discard">Runs while email is still held, and returns how many emails it discarded.</param>
+    public async Task<bool> ReleaseEmail(MemberId admin, Func<Task<int>> discard)
     {
         if (await RecoveryMark.Restored.Read(database) is not { } restored)
             return false;
-        var discarded = discardUntil is { } until ? await outbox.Discard(until, "An admin discarded it after a restore.") : 0;
+        var discarded = await discard();
         await RecoveryMark.Restored.Clear(database, restored);
         var moment = California.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(restored));
         await audit.Note(admin.Value, AuditActions.EmailReleased, $"{Plural.Of(discarded, "email")} discarded after a restore to {moment}");

@@ -1,4 +1,3 @@
-using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -19,7 +18,7 @@ public interface IMailSenderGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="IMailSenderGrain"/>
 [GrainType("mail-sender")]
-internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, RecoveryQueries recovery, ILogger<MailSenderGrain> logger)
+internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, IHubDatabase database, ILogger<MailSenderGrain> logger)
     : Grain, IMailSenderGrain
 {
     private bool sending;
@@ -39,7 +38,7 @@ internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, Recovery
             while (again)
             {
                 again = false;
-                sender.IsHeld = await recovery.RestoredTo() is not null;
+                sender.IsHeld = await RecoveryMark.Restored.Read(database) is not null;
                 await sender.SendDue();
             }
         }

@@ -48,7 +48,8 @@ public sealed partial class AdminPage
         if (await IsDenied("Release email"))
             return;
         var shown = DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(input.Shown, 0, Now.ToUnixTimeMilliseconds()));
-        var wasHeld = await Actions.ReleaseEmail(Viewer!.Member, input.Discards ? shown : null);
+        var wasHeld = await Actions.ReleaseEmail(
+            Viewer!.Member, async () => input.Discards ? await Outbox.Discard(shown, "An admin discarded it after a restore.") : 0);
         Navigation.NavigateTo(wasHeld ? "/admin?done=released" : "/admin?done=released-before");
     }
 

@@ -142,7 +142,7 @@ public sealed partial class AdminPage
             yield return ParkedRule(steps);
     }
 
-    private StatusRow ParkedRule(IGrouping<string, ParkedStep> steps)
+    private static StatusRow ParkedRule(IGrouping<string, ParkedStep> steps)
     {
         const string Name = "Parked steps";
         var failed = steps.Where(step => step.Error is not null).ToList();

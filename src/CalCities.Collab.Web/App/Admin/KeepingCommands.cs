@@ -62,7 +62,9 @@ internal static class KeepingCommands
         var (events, streams, head, lists) = (found.Events, found.Streams, found.Head, found.Lists);
         if (found.FirstFault is not null)
             await Console.Error.WriteLineAsync(FormattableString.Invariant($"{found.FirstFault} Faults found in all: {faults:N0}."));
-        if (faults == 0)
+        if (faults == 0 && events == 0)
+            Say($"This database is empty. If you meant to restore into it, the restore did not happen.");
+        else if (faults == 0)
             Say($"The log is whole: {events:N0} events of {streams:N0} streams. Lists that were rebuilt and match: {lists}.");
         if (found.EarlierLoss is { } loss)
             Say($"{loss}");

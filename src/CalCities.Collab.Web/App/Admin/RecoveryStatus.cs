@@ -8,7 +8,8 @@ namespace CalCities.Collab.Admin;
 internal static class RecoveryStatus
 {
     public const string WhatToRepeat =
-        "Everything after that time is undone. Repeat any later erasure of a file, withholding of a post, or suspension of an account.";
+        "Everything after that time is undone. Repeat any later erasure of a file, withholding of a post, suspension of an account, "
+        + "or removal of a seat, duty or passkey.";
 
     private const string CopyName = "Copy on another machine";
 
@@ -47,7 +48,11 @@ internal static class RecoveryStatus
     {
         var last = copied is { } at ? $"It has the backup of {California.DateAndTime(at)}" : "None yet.";
         if (attempt is { Action: AuditActions.CopyFailed })
-            return new(CopyName, Tone.Red, last, $"A copy failed on {California.DateAndTime(attempt.At)}: {attempt.Detail}");
+        {
+            return new(CopyName, Tone.Red, last, $"A copy failed on {California.DateAndTime(attempt.At)}: {attempt.Detail}",
+                "The hub tries again every ten minutes. To try now, press Back up now.");
+        }
+
         if (now - copied > OldDailyBackup)
             return new(CopyName, Tone.Red, last, "That is more than a day old. Press Back up now, then reload.");
         if (copied is null || made > copied)
@@ -64,7 +69,7 @@ internal static class RecoveryStatus
         if (state.IsFailing)
             return new(Name, Tone.Red, last, "Its last attempt failed, and its disk will fill up. Read PostgreSQL’s log.");
         if (state.Age is null || state.Age > OldArchive)
-            return new(Name, Tone.Gold, last, "Check its settings archive_command and archive_timeout.");
+            return new(Name, Tone.Gold, last, "Read its log, and check its settings archive_command and archive_timeout.");
         return new(Name, Tone.Green, last);
     }
 }

@@ -65,7 +65,7 @@ internal static class LedgerCommands
         if (!keys.Any())
             throw new FormatException("--key is no key and no file with one. Copy the whole line from the hub’s /ledger/key.");
         if (keys.All(key => key.Name != receipt.Head.Origin))
-            throw new FormatException($"It names another key, {receipt.Head.Origin}. A hub lists its earlier keys at /ledger/keys.");
+            throw new FormatException($"It names another key, {receipt.Head.Origin}. A hub lists all its keys at /ledger/keys.");
         if (!keys.Any(key => key.HasSigned(receipt.Head)))
             throw new FormatException("This key did not sign its head. The receipt was changed or forged.");
         if (!receipt.LeadsToItsHead)

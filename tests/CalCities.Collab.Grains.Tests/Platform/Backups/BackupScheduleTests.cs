@@ -180,7 +180,7 @@ public sealed class BackupScheduleTests : IDisposable
     [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
-    public async Task A_copy_that_fails_says_why_and_is_made_once_after_a_pause(string kind)
+    public async Task A_copy_waits_for_the_first_account_and_one_that_fails_says_why_and_is_made_once_after_a_pause(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
         await using var hub = await TestHub.Start(database.ConnectionString);
@@ -194,6 +194,11 @@ public sealed class BackupScheduleTests : IDisposable
             hub.Services, Options.Create(new BackupSettings { Folder = Backups, CopyProgram = program }), clock);
         var made = clock.GetUtcNow();
         await Schedule(hub).Look(Ending);
+
+        await copier.Look(Ending);
+        Assert.Null(await recovery.LastCopyAttempt());
+        await hub.Join("clerk", "City Clerk", "Davis");
+        await hub.CaughtUp();
 
         await copier.Look(Ending);
         Directory.CreateDirectory(elsewhere);

@@ -1,6 +1,8 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Backups;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Front;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
@@ -8,6 +10,7 @@ using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Admin;
@@ -56,6 +59,34 @@ public sealed class RestoreTests : IDisposable
         if (!endsSessionsAndDiscards)
             Assert.Equal("In the backup", (await server.Next(Cancel)).Subject);
         Assert.Equal("After the page", (await server.Next(Cancel)).Subject);
+    }
+
+    [Fact]
+    public async Task A_backup_follows_a_declared_election()
+    {
+        await using var host = await WholeHost.Start($"--Backups:Folder={folder}");
+        var (caucus, officers) = (new GroupId("latino"), new ElectionId("officers"));
+        await host.Do(caucus, new GroupCommand.Found("Latino", GroupKind.Caucus, ""));
+        await host.Join(Staff.Value, "Analyst", null, Duty.Staff);
+        var mayor = await host.Join("davis", "Mayor", "Davis", Duty.None, (caucus, Role.Member));
+        await FileNamed("collab-daily-*.backup");
+        var plan = new ElectionPlan(caucus, "Officers", [new("President", 1, Role.Chair)], null, false, ElectionMethod.Plurality,
+            TieBreak.Lot, false, 1, true, null, null, []);
+        (MemberId By, ElectionCommand Command)[] steps =
+        [
+            (Staff, new ElectionCommand.Plan(plan)), (mayor, new ElectionCommand.Nominate(0, mayor, false)),
+            (mayor, new ElectionCommand.Accept(1, "")), (Staff, new ElectionCommand.Open(1, TestClock.Now.AddDays(3), [])),
+            (mayor, new ElectionCommand.Cast(1, [[1]], null)), (Staff, new ElectionCommand.Close(1)),
+            (Staff, new ElectionCommand.Declare(1)),
+        ];
+
+        foreach (var (number, (by, command)) in steps.Index())
+        {
+            Assert.Empty(Directory.GetFiles(folder, "collab-extra-*"));
+            Assert.IsType<Outcome.Recorded>(await host.Door.Execute(by, officers, new($"step-{number}"), command, Cancel));
+        }
+
+        await Until(() => Task.FromResult(Directory.GetFiles(folder, "collab-extra-*.backup").Length > 0));
     }
 
     private static Task Queue(WholeHost host, string kind, string subject) =>

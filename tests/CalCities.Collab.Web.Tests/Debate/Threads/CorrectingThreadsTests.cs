@@ -190,7 +190,7 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         var (thread, author) = (new ThreadId(id), await league.Host.Join($"author-{id}", "Mayor", "Lodi", Duty.None, (Eq, Role.Member)));
         await league.CaughtUp();
         var file = await league.Host.Services.GetRequiredService<FileStore>()
-            .SaveAttachment(thread, author, "memo.pdf", FileFormat.Pdf, "%PDF-1.7"u8.ToArray(), Cancel);
+            .SaveAttachment(thread, author, "settlement.pdf", FileFormat.Pdf, "%PDF-1.7"u8.ToArray(), Cancel);
         ThreadCommand[] commands =
         [
             new ThreadCommand.Open(Eq, null, $"Title of {id}", readers),

@@ -156,7 +156,8 @@ public sealed partial class MeetingFilesTests(OneHost one) : IClassFixture<OneHo
         await Do(clerk, new MeetingCommand.CorrectLine(adjourned, "Adjourned", "Adjourned at noon", "The clock was slow"));
         foreach (var text in await Everywhere(reads))
         {
-            Assert.Matches(@"was: “(\[struck: )?Adjourned]?” reads: “(\[added: )?Adjourned at noon]?” \(corrected by Committee ", text);
+            Assert.Matches(
+                @"was: “(\[struck: )?Adjourned]?” reads: “(\[added: )?Adjourned at noon]?” \(corrected by Committee ", text);
             Assert.Contains(": The clock was slow)", text, StringComparison.Ordinal);
         }
 

@@ -1,8 +1,7 @@
 using System.Data.Common;
-using CalCities.Collab.Kernel.Log;
 using Dapper;
 
-namespace CalCities.Collab.Backups;
+namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>A number about backups or a restore that all hosts share. Times are milliseconds since 1970.</summary>
 internal sealed record RecoveryMark(string Name)
