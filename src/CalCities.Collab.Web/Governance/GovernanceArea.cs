@@ -14,6 +14,8 @@ internal static class GovernanceArea
         builder.Services.AddSingleton<ILedgerSource, MeetingEntries>().AddSingleton<ILedgerSource, ElectionEntries>()
             .AddSingleton<ILedgerSource, ResolutionEntries>();
         builder.AddLedger();
+        // A backup should hold the receipt of a meeting's last vote.
+        builder.Services.AddSingleton<BeforeBackup>(services => services.GetRequiredService<Notary>().CatchUp);
         builder.Services.AddSingleton(new BackupOccasion("meeting", typeof(MeetingEvent.Adjourned)))
             .AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Declared)))
             .AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Finished)));
@@ -24,6 +26,7 @@ internal static class GovernanceArea
     {
         app.MapAgendas();
         app.MapMeetings();
+        app.MapGet("/me/tab-status", PausedTabs.Status).ExcludeFromDescription();
         app.MapWatchingMeetings();
         app.MapPackets();
         app.MapElections();

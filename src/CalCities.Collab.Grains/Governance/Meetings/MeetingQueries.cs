@@ -122,6 +122,9 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
     /// <summary>The meetings whose rolls are not open yet.</summary>
     public Task<MeetingList> Planned(CancellationToken cancel = default) => List("where stage = 0", "", cancel);
 
+    /// <summary>The meetings that are under way, from the opening of the roll.</summary>
+    public Task<MeetingList> Live(CancellationToken cancel = default) => List("where stage between 1 and 3", "", cancel);
+
     /// <summary>The meetings in which a vote is open.</summary>
     public Task<MeetingList> Voting(CancellationToken cancel = default) => List("where voting = 1", "", cancel);
 

@@ -9,7 +9,7 @@ internal sealed class MeetingPageRights : IRights
 {
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", Relations.Anyone, WebRefusals.NotFound, "page /agendas/{Id}"),
+        new("any", Relations.Anyone, WebRefusals.NotFound, "page /agendas/{Id}", "GET /me/tab-status"),
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
             "page /meetings", "page /meetings/new", "page /meetings/{Id}", "page /meetings/{Id}/screen",
             "page /meetings/{Id}/record", "page /meetings/{Id}/sheets", "GET /meetings/{id}/votes.csv",

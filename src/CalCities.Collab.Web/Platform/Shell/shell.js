@@ -265,7 +265,7 @@ if (panel) {
         failed: ['No connection', 'The hub can’t be reached from here. Check your network, then try again. Drafts are kept.', 'Try again', retry],
         rejected: ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
         'resume-failed': ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
-        paused: ['This page was paused', 'It was idle for a long time. Drafts are kept.', 'Continue', resume],
+        paused: ['Catching up', 'This page was paused while it was hidden. Drafts are kept.', 'Reload', () => location.reload()],
     };
 
     const say = state => {
@@ -290,14 +290,6 @@ if (panel) {
             if (!await Blazor.reconnect() && !await Blazor.resumeCircuit()) location.reload();
         } catch {
             say('failed');
-        }
-    }
-
-    async function resume() {
-        try {
-            if (!await Blazor.resumeCircuit()) location.reload();
-        } catch {
-            location.reload();
         }
     }
 

@@ -116,7 +116,7 @@ export async function follow(room, owner) {
         } else {
             scrollBy({ top: top(target) - at, behavior: 'instant' });
         }
-        target.focus({ preventScroll: true });
+        if (at === undefined || !document.activeElement.closest('.composer')) target.focus({ preventScroll: true });
         saveAnchor();
     }
 
@@ -136,6 +136,7 @@ export async function follow(room, owner) {
     }
     on(document, 'click', ({ target }) => { if (target.closest?.('a[href]')) savePlace(); }, { capture: true });
     on(document, 'submit', ({ target }) => { if (!section.contains(target)) savePlace(); }, { capture: true });
+    on(window, 'beforeresume', () => { savePlace(); room.leave(); });
 
     /** Goes to the saved place, or to the address's anchor. False if there is neither. */
     function arrive() {

@@ -99,6 +99,7 @@ class Composer {
         on(document, 'visibilitychange', () => this.readFields());
         on(window, 'pagehide', () => { this.readFields(); this.save(); });
         on(window, 'presses', () => this.draw());
+        on(window, 'beforeresume', () => { this.owner = null; });   // it ended with its circuit
         on(document, 'rowschanged', () => this.draw());
         on(box, 'blur', () => setTimeout(names.close, 200));
         on(box, 'beforeinput', event => {

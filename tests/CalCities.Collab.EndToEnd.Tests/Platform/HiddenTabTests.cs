@@ -1,0 +1,93 @@
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>On a hub of its own, since other tests leave meetings under way.</summary>
+public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+{
+    /// <summary>A browser without a screen hides no tab. "wait" moves the page's date and runs its half-minute timers.</summary>
+    private const string Controls = """
+        const timers = [], { setInterval: repeat } = window, { now } = Date;
+        let isHidden = false, ahead = 0;
+        Object.defineProperty(document, 'hidden', { get: () => isHidden });
+        Date.now = () => now() + ahead;
+        window.setInterval = (act, delay) => delay === 30000 ? -timers.push(act) : repeat(act, delay);
+        window.hide = hidden => { isHidden = hidden; document.dispatchEvent(new Event('visibilitychange')); };
+        window.wait = minutes => { ahead += minutes * 60000; timers.forEach(act => act()); };
+        """;
+
+    [Fact]
+    public async Task A_hidden_tab_pauses_and_comes_back_with_its_draft_and_place_or_for_a_vote()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "A hidden tab");
+        await using var chair = await (await HubSession.SignIn(hub.Address, SmallCommittee.Chair)).Connect();
+        foreach (var number in Enumerable.Range(1, 20))
+            await Post(number);
+        await using var member = await chromium.Visit(hub.Address);
+        var (page, tenth) = (member.Page, member.Page.Locator("#post-p10"));
+        await page.AddInitScriptAsync(Controls);
+        await member.SignIn(SmallCommittee.Members[0].Value, $"/threads/{thread}");
+        await member.SendsPresses();
+        await member.WritingBox().FillAsync("Half a thought");
+        await tenth.EvaluateAsync("post => { post.scrollIntoView({ behavior: 'instant' }); window.isSamePage = true; }");
+        var top = (await tenth.BoundingBoxAsync())!.Y;
+
+        await Pause(page);
+        await Post(21);
+        await page.EvaluateAsync("hide(false)");
+
+        await Expect(member.Posts()).ToContainTextAsync("Point 21");
+        await member.SendsPresses();
+        await Polling.Until("the place is back", async () => Math.Abs((await tenth.BoundingBoxAsync())!.Y - top) < 2);
+        await Expect(member.WritingBox()).ToHaveValueAsync("Half a thought");
+        await Expect(member.WritingBox()).ToBeFocusedAsync();
+        await page.Keyboard.PressAsync("Control+Enter");
+        await Expect(member.Posts()).ToContainTextAsync("Half a thought");
+        await Expect(member.WritingBox()).ToHaveValueAsync("");
+
+        await ComesBackForAVote(page);
+        Assert.True(await page.EvaluateAsync<bool>("!!window.isSamePage"));
+        await member.Leave();
+
+        Task Post(int number) => chair.Execute(
+            thread.Stream, $"p{number}", new ThreadCommand.Post(new($"p{number}"), null, null, Stance.None, $"Point {number}", []));
+    }
+
+    [Theory]
+    [InlineData("/groups", 4, null)]
+    [InlineData("/meetings/eq-next", 5, null)]
+    [InlineData("/groups/eq?do=announce", 5, "#live #announce-title")]
+    public async Task A_tab_stays_connected_for_five_minutes_and_on_a_meeting_or_a_form_with_text(string path, int minutes, string? field)
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.Page.AddInitScriptAsync(Controls);
+        await staff.SignIn(SmallCommittee.Staff, path);
+        await Expect(staff.Page.Locator("main[data-live]")).ToBeVisibleAsync();
+        if (field is not null)
+            await staff.Page.Locator(field).FillAsync("Unsent");
+
+        await staff.Page.EvaluateAsync("minutes => { hide(true); wait(minutes); }", minutes);
+
+        await Polling.Throughout(TimeSpan.FromSeconds(1), async () => Assert.False(await PausedNote(staff.Page).IsVisibleAsync()));
+        await staff.Leave();
+    }
+
+    private static ILocator PausedNote(IPage page) => page.GetByText("This page was paused");
+
+    private static async Task Pause(IPage page)
+    {
+        await page.EvaluateAsync("hide(true); wait(5)");
+        await Expect(PausedNote(page)).ToBeVisibleAsync();
+    }
+
+    private async Task ComesBackForAVote(IPage page)
+    {
+        await Pause(page);
+        await using var committee = await SmallCommittee.Found(hub.Address);
+        await committee.Meet(SmallCommittee.Moment.RollCall);
+        await Polling.Until("the tab calls to vote", () => page.EvaluateAsync<bool>("wait(1); document.title.startsWith('● Vote now')"));
+    }
+}
