@@ -1,4 +1,6 @@
+using System.IO.Compression;
 using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.ResponseCompression;
 
 namespace CalCities.Collab.Hosting;
 
@@ -6,8 +8,9 @@ namespace CalCities.Collab.Hosting;
 internal static class Compression
 {
     // The antiforgery token and the nonce, which stand on every page, differ in each answer.
-    public static void AddPageCompression(this IServiceCollection services) =>
-        services.AddResponseCompression(compression => (compression.EnableForHttps, compression.MimeTypes) = (true, ["text/html"]));
+    public static void AddPageCompression(this IServiceCollection services) => services
+        .AddResponseCompression(compression => (compression.EnableForHttps, compression.MimeTypes) = (true, ["text/html"]))
+        .Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
 
     /// <summary>After routing.</summary>
     public static void UsePageCompression(this WebApplication app) =>

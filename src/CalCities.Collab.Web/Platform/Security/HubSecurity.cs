@@ -69,16 +69,24 @@ internal static class HubSecurity
     {
         var http = (HttpContext)state;
         var headers = http.Response.Headers;
-        headers.ContentSecurityPolicy = Csp.Policy(http.CspNonce());
         headers.XContentTypeOptions = "nosniff";
-        headers["Referrer-Policy"] = "same-origin";
-        headers["Cross-Origin-Opener-Policy"] = "same-origin";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
-        headers["Permissions-Policy"] = "camera=(), microphone=(), geolocation=(), payment=(), usb=(), browsing-topics=()";
+        if (!IsPartOfAPage(http))
+        {
+            headers.ContentSecurityPolicy = Csp.Policy(http.CspNonce());
+            headers["Referrer-Policy"] = "same-origin";
+            headers["Cross-Origin-Opener-Policy"] = "same-origin";
+            headers["Permissions-Policy"] = "camera=(), microphone=(), geolocation=(), payment=(), usb=(), browsing-topics=()";
+        }
+
         // Static files say themselves how long they hold; everything else is one member's.
         var page = http.Response.ContentType?.StartsWith("text/html", StringComparison.OrdinalIgnoreCase) == true;
         if (page || headers.CacheControl.Count == 0)
             headers.CacheControl = "no-store";
         return Task.CompletedTask;
     }, http);
+
+    /// <summary>Scripts, styles and fonts run under their page's policies. Repeating those would add 15 KB to a first visit.</summary>
+    private static bool IsPartOfAPage(HttpContext http) =>
+        http.Response.ContentType is "text/javascript" or "text/css" or "font/woff2" && !http.Request.Headers.ContainsKey("Service-Worker");
 }

@@ -16,10 +16,10 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Theory]
     [InlineData("/signin", HttpStatusCode.OK)]
     [InlineData("/", HttpStatusCode.Redirect)]
-    [InlineData("/hub.css", HttpStatusCode.OK)]
+    [InlineData("/icons.svg", HttpStatusCode.OK)]
     [InlineData("/no/such/page", HttpStatusCode.NotFound)]
     [InlineData("/fails", HttpStatusCode.InternalServerError)]
-    public async Task Every_answer_carries_the_headers(string path, HttpStatusCode status)
+    public async Task Every_answer_that_can_be_a_document_carries_the_headers(string path, HttpStatusCode status)
     {
         using var browser = host.Browser();
         using var answer = await browser.Open(path);
