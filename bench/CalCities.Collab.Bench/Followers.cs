@@ -54,11 +54,24 @@ internal static class Followers
         }
     }
 
+    /// <summary>How late each client of the storing SignalR hub had each post, in milliseconds, after as many posts to warm up.</summary>
+    public static async Task<double[]> OfStoringPeer(int clients, int posts, TimeSpan every)
+    {
+        using var peer = await Peer.OfThisProgram("storing-hub");
+        await using var audience = new Audience(clients);
+        await audience.Gather(_ => Line.Open(peer.Address, "/hub", null), Greeting, "{}");
+        await audience.Hear(1, posts, every / 10, Post);
+        return await audience.Hear(1 + posts, posts, every, Post);
+
+        Task Post(int number) => audience.Say(PostCall(JsonSerializer.Serialize(Hall.Body(number))));
+    }
+
+    private static string PostCall(string json) => $$"""{"type":1,"target":"Post","arguments":[{{json}}]}{{End}}""";
+
     private static async Task<Server> SignalR(string name, Peer peer, Audience audience, Audience ours)
     {
         await audience.Gather(_ => Line.Open(peer.Address, "/hub", null), Greeting, "{}");
-        return new(name, audience, number => audience.Say($$"""{"type":1,"target":"Post","arguments":[{{Json(number, ours)}}]}{{End}}"""),
-            () => peer.ProcessorTime);
+        return new(name, audience, number => audience.Say(PostCall(Json(number, ours))), () => peer.ProcessorTime);
     }
 
     private static async Task<Server> SocketIo(string name, Peer peer, Audience audience, Audience ours)

@@ -96,6 +96,19 @@ internal sealed class Hall : IAsyncDisposable
         }
     }
 
+    /// <summary>Pauses all pages but the first few. Each then asks for its status once, as a hidden tab does.</summary>
+    public async Task Pause(int spared)
+    {
+        await Parallel.ForAsync(spared, Pages.Count, new ParallelOptions { MaxDegreeOfParallelism = OpeningAtOnce }, async (i, cancel) =>
+        {
+            await Pages[i].Pause();
+            using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Host.Address, "/me/tab-status"));
+            request.Headers.Add("Cookie", Cookies[i].GetCookieHeader(Host.Address));
+            using var answer = (await http.SendAsync(request, cancel)).EnsureSuccessStatusCode();
+        });
+        await Task.Delay(TimeSpan.FromSeconds(5));
+    }
+
     public async ValueTask DisposeAsync()
     {
         await writer.DisposeAsync();

@@ -17,6 +17,8 @@ namespace CalCities.Collab.Bench;
 /// </summary>
 internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocationBinder
 {
+    private const string PauseCall = "pause";
+
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     /// <summary>The circuits' own protocol, which ASP.NET Core keeps to itself.</summary>
@@ -28,10 +30,12 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
         ["JS.RenderBatch"] = [typeof(int), typeof(byte[])],
         ["JS.BeginInvokeJS"] = [typeof(long), typeof(string), typeof(string), typeof(int), typeof(long), typeof(int)],
         ["JS.EndInvokeDotNet"] = [typeof(string), typeof(bool), typeof(string)],
+        ["JS.SavePersistedState"] = [typeof(string), typeof(string), typeof(string)],
         ["JS.Error"] = [typeof(string)],
     };
 
     private readonly TaskCompletionSource<object?> started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource paused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Wanted? wanted;
     private byte[] unread = [];
     private bool isGreeted;
@@ -85,13 +89,21 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
     public Task HasRead(IEnumerable<int> numbers) =>
         Send("BeginInvokeDotNetFromJS", "1", null, "Read", discussion, $"[[{string.Join(',', numbers)}]]");
 
+    /// <summary>Gives up its circuit and its connection, as Blazor.pauseCircuit does.</summary>
+    public async Task Pause()
+    {
+        await Send(new InvocationMessage(PauseCall, "PauseCircuit", []));
+        await paused.Task.WaitAsync(Limit);
+        await DisposeAsync();
+    }
+
     public ValueTask DisposeAsync()
     {
         wanted = null;
         return line.DisposeAsync();
     }
 
-    Type IInvocationBinder.GetReturnType(string invocationId) => typeof(string);
+    Type IInvocationBinder.GetReturnType(string invocationId) => invocationId == PauseCall ? typeof(bool) : typeof(string);
 
     Type IInvocationBinder.GetStreamItemType(string streamId) => typeof(object);
 
@@ -134,6 +146,12 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
     {
         switch (message)
         {
+            case CompletionMessage { InvocationId: PauseCall, Result: true }:
+                paused.TrySetResult();
+                break;
+            case InvocationMessage { Target: "JS.SavePersistedState", InvocationId: { } id }:
+                _ = Send(CompletionMessage.WithResult(id, true));
+                break;
             case CompletionMessage completion:
                 started.TrySetResult(completion.Result);
                 break;

@@ -27,7 +27,8 @@ internal static class Pages
     {
         var table = new Table("Open pages", "posts before", "heap, KiB a page", "working set, KiB a page",
             "host's working set at work, MiB", "to a page, p50 ms", "p95 ms", "renderings a post and page", "host's processor, ms a post",
-            "ms a post and page", "the same with read marks", "ms an agreement and page");
+            "ms a post and page", "the same with read marks", "ms an agreement and page",
+            "paused: heap, KiB a page", "paused: working set", "SignalR that stores: p50 ms", "p95 ms", "p95, hub : SignalR");
         foreach (var (pages, posts) in sizes)
             table.Row(await Row(pages, posts));
     }
@@ -54,11 +55,16 @@ internal static class Pages
         var atWork = hall.Host.WorkingSet;
         var (_, withMarks) = await Live(hall, thread, marksRead: true);
         var agreement = await Agreements(hall, thread);
+        await hall.Pause(WarmPages);
+        var paused = await hall.Host.Memory();
+        var peer = await Followers.OfStoringPeer(pages, LivePosts, PostEvery);
         return
         [
             ((double)pages).Whole(), ((double)posts).Whole(), PerPage(after.Heap - before.Heap),
             PerPage(after.WorkingSet - before.WorkingSet), (atWork / 1048576.0).Whole(), lags.At(50).Whole(), lags.At(95).Whole(),
             renderings.Ratio(), processor.Whole(), (processor / pages).Ratio(), (withMarks / pages).Ratio(), (agreement / pages).Ratio(),
+            PerPage(paused.Heap - before.Heap), PerPage(paused.WorkingSet - before.WorkingSet),
+            peer.At(50).Whole(), peer.At(95).Whole(), (lags.At(95) / peer.At(95)).Ratio(),
         ];
 
         string PerPage(long bytes) => (bytes / 1024.0 / (pages - WarmPages)).Whole();
