@@ -15,6 +15,9 @@ internal sealed class PolicyLoop(
     /// <summary>How many streams get a command at the same time.</summary>
     private const int MaxParallel = 32;
 
+    /// <summary>Events without steps may be read twice. Each save is a transaction that commands wait for, and policies are many.</summary>
+    private static readonly TimeSpan SaveIdleEvery = TimeSpan.FromMinutes(1);
+
     private static readonly Refusal RuleChanged = new("RuleChanged", "The rule changed while this step was parked and no longer sends it.");
 
     private readonly string checkpoint = $"policy:{policy.Name}";
@@ -89,10 +92,10 @@ internal sealed class PolicyLoop(
             CancellationToken = ending,
             TaskScheduler = TaskScheduler.Current,
         };
-        await Parallel.ForEachAsync(batch.GroupBy(step => step.To), options, async (steps, _) => await SendInOrder(steps, parked));
+        if (batch.Count > 0)
+            await Parallel.ForEachAsync(batch.GroupBy(step => step.To), options, async (steps, _) => await SendInOrder(steps, parked));
 
-        // Events without steps may be read twice, so their checkpoint is saved only once a second.
-        if (batch.Count > 0 || !parked.IsEmpty || clock.GetElapsedTime(savedAt) > FeedReader.LookEvery)
+        if (batch.Count > 0 || !parked.IsEmpty || clock.GetElapsedTime(savedAt) > SaveIdleEvery)
         {
             await database.Write(async (connection, transaction) =>
             {
