@@ -35,8 +35,8 @@ public sealed record PrintOutline(string Sections, string Keywords)
         var keywords = text.Digest.Concat(text.Sections.SelectMany(section => section.Paragraphs))
             .TakeWhile(paragraph => (room -= paragraph.Length) + paragraph.Length > 0)
             .SelectMany(paragraph => Analyzer.Words(paragraph[..Math.Min(paragraph.Length, MaxRead)]))
-            .Where(word => word is { IsSpelled: true, Plain.Length: >= MinKeywordLength } && !Common.Contains(word.Stem))
-            .CountBy(word => word.Stem, StringComparer.Ordinal)
+            .Where(word => word is { IsSpelled: true, Plain.Length: >= MinKeywordLength })
+            .CountBy(word => word.Stem, StringComparer.Ordinal).Where(count => !Common.Contains(count.Key))
             .OrderByDescending(count => count.Value).ThenBy(count => count.Key, StringComparer.Ordinal).Select(count => count.Key);
         return new(
             string.Join(';', sections.Distinct(StringComparer.Ordinal).Take(MaxSections)), string.Join(';', keywords.Take(MaxKeywords)));

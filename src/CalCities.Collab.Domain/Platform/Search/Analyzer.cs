@@ -14,7 +14,7 @@ public sealed record Word(string Plain, string Stem, int Start, int End)
     public SpelledBill? Bill { get; init; }
 
     /// <summary>Letters of the English alphabet alone: what can be stemmed or misspelled.</summary>
-    public bool IsSpelled => Plain.All(char.IsAsciiLetter);
+    public bool IsSpelled => !Plain.AsSpan().ContainsAnyExceptInRange('a', 'z');
 }
 
 /// <summary>
