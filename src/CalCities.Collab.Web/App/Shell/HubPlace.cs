@@ -48,7 +48,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.League, "Accessibility", "/accessibility", "Support for people with disabilities"),
 
         new(PlaceKind.Account, "Your account", "/me", "Profile, contact details, passkeys and sessions"),
-        new(PlaceKind.Account, "Your posts", "/threads?show=mine", "Discussions that you took part in"),
+        new(PlaceKind.Account, "My posts", "/me/posts", "What you wrote in discussions"),
         new(PlaceKind.Account, "Your votes", "/me/votes", "How you voted in meetings"),
         new(PlaceKind.Account, "My bills", "/bills/desk", "Bills that you follow, and your lists"),
         new(PlaceKind.Account, "Letterhead", "/letterhead", "The picture and return address on letters")
@@ -69,7 +69,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
             IsFor = standing => AccountRights.GiveCode.Allows(AccountRights.Anywhere(standing)),
         },
         new(PlaceKind.Account, "Roadmap for new members", "/roadmap", "First steps"),
-        new(PlaceKind.Account, "My posts", "/me/posts", "What you wrote in discussions"),
         new(PlaceKind.Account, "Download your record", "/me/record", "What you wrote and did here"),
         new(PlaceKind.Account, "Tokens for programs", "/me/tokens", "Access to the API"),
 

@@ -81,6 +81,9 @@ internal static class MeetingWords
 
     public static string KindOfMeeting(bool isSpecial) => isSpecial ? "Special meeting" : "Regular meeting";
 
+    /// <summary>The line below an item's title. Empty if it would only repeat the title.</summary>
+    public static string KindLine(ItemText item, string more = "") => Of(item.Kind) + more is var line && line != item.Title ? line : "";
+
     public static string Of(ItemKind kind) => kind switch
     {
         ItemKind.Informational => "Informational",

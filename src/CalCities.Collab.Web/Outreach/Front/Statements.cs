@@ -53,8 +53,9 @@ internal static class Statements
         It follows your device’s light or dark setting. The manual says [what a screen reader announces](/help/screen-readers).
 
         # How it is checked
-        Automated tests check its pages. Others post, vote in a roll call and follow a hearing by keyboard, with the screen reader Orca
-        in Chromium on Linux. Each kind of PDF that the hub writes passes veraPDF’s automatic checks for PDF/UA-1.
+        Automated tests check its pages. Others post, vote and follow a hearing by keyboard, with the screen reader Orca.
+
+        Each kind of PDF that the hub writes passes veraPDF’s automatic checks for PDF/UA-1.
 
         It has had no outside audit, no test by people who use screen readers, and none with JAWS, NVDA, VoiceOver or TalkBack.
 

@@ -82,7 +82,7 @@ internal static class AgendaPaper
     {
         var bill = item.Text.Bill?.Number is { } of ? $" · {of} ({of.SessionName()})" : "";
         yield return new Heading(1, FormattableString.Invariant($"{number}. {item.Text.Title}"));
-        if (MeetingWords.Of(item.Text.Kind) + bill is var kind && kind != item.Text.Title)
+        if (MeetingWords.KindLine(item.Text, bill) is { Length: > 0 } kind)
             yield return Plain(kind + (isFirstOnConsent ? $". {OnConsent}" : ""));
         if (MeetingWords.PresenterAndTime(item.Text) is { Length: > 0 } presented)
             yield return Plain(presented);
