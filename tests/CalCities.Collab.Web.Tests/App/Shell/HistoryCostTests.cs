@@ -12,7 +12,7 @@ public sealed class HistoryCostTests
     /// <summary>What background jobs of a new host may read meanwhile. A page that read all history would add dozens.</summary>
     private const int Slack = 8;
 
-    /// <summary>Two such years fill the first page of every list, and over half of the inbox's.</summary>
+    /// <summary>Two such years fill the first page of every list.</summary>
     private static readonly YearOfWork Year =
         new(Bills: 60, Positions: 26, Samples: 8, Meetings: 20, PostsInThread: 1, Committees: 1, Seats: 3);
 
@@ -24,8 +24,7 @@ public sealed class HistoryCostTests
         var grown = (from pair in young.Zip(old)
                      let two = pair.First
                      let six = pair.Second
-                     let mostBytes = two.Address == "/inbox" ? 2 * two.Bytes : two.Bytes * 5 / 4
-                     where six.Queries > two.Queries + Slack || six.Streams > two.Streams + Slack || six.Bytes > mostBytes
+                     where six.Queries > two.Queries + Slack || six.Streams > two.Streams + Slack || six.Bytes > two.Bytes * 5 / 4
                      select $"{two} became {six}").ToList();
         Assert.True(grown.Count == 0, string.Join('\n', grown));
     }

@@ -75,6 +75,27 @@ public sealed class InboxPageTests : PagesOnAHub
     }
 
     [Fact]
+    public async Task A_long_inbox_counts_all_its_entries_and_sends_the_older_ones_when_asked()
+    {
+        var titles = Enumerable.Range(1, InboxPage.ShownAtFirst).Select(number => $"topic-{number}").ToArray();
+        foreach (var title in titles)
+        {
+            await Send(davis, new ThreadId(title), new ThreadCommand.Open(eq, null, title, Readers.GroupOnly));
+            await Send(davis, new ThreadId(title), new ThreadCommand.Post(new("ask"), null, null, Stance.None, "@Mayor, Arcata", [arcata]));
+        }
+
+        await Hub.CaughtUp();
+        await SignIn(arcata);
+        var page = Render<InboxPage>();
+        string[] newest = [.. titles.Reverse().Select(title => $"New: Mayor, Davis mentioned you in “{title}”.")];
+        await Shows(page, "h1", "Inbox: 26 new");
+        await Shows(page, Titles, newest);
+
+        await page.InvokeAsync(() => page.Find(".notices + .show-all").Click());
+        await Shows(page, Titles, [.. newest, $"New: {Joined}"]);
+    }
+
+    [Fact]
     public async Task A_notice_about_a_bill_says_its_subject()
     {
         var (bill, staff) = (SomeBills.Number.Id, await Hub.Join("staff", "Lobbyist", null, Duty.Staff));
