@@ -75,6 +75,29 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
         await staff.Leave();
     }
 
+    [Fact]
+    public async Task A_paused_tab_keeps_text_typed_before_it_resumes_and_leaves_its_page_when_signed_out()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        var (page, title) = (staff.Page, staff.Page.Locator("#live #announce-title"));
+        await page.AddInitScriptAsync(Controls);
+        await staff.SignIn(SmallCommittee.Staff, "/groups/eq?do=announce");
+        await Expect(title).ToBeVisibleAsync();
+        await Pause(page);
+
+        await title.FillAsync("Typed early");
+        await title.EvaluateAsync("field => { field.dataset.old = ''; hide(false); }");
+        await Expect(page.Locator("#live #announce-title:not([data-old])")).ToHaveValueAsync("Typed early");
+
+        await page.GotoAsync("/threads");
+        await Expect(page.Locator("main[data-live]")).ToBeVisibleAsync();
+        await Pause(page);
+        await page.Context.ClearCookiesAsync();
+        await page.EvaluateAsync("wait(1)");
+        await page.WaitForURLAsync(address => address.Contains("/signin", StringComparison.Ordinal));
+        await staff.Leave();
+    }
+
     private static ILocator PausedNote(IPage page) => page.GetByText("This page was paused");
 
     private static async Task Pause(IPage page)

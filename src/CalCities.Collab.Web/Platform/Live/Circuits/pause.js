@@ -61,13 +61,16 @@ function keepPlace() {
 async function check() {
     const status = (paused || canPause()) && await fetchStatus();
     if (!status) return;
-    if (paused && (!document.hidden || status.isMeeting)) {
-        const isSame = status.identity === paused.identity;
+    // A private discussion must not stay in the tab of someone who has been signed out.
+    const isSame = status.identity === paused?.identity;
+    if (paused && (!document.hidden || status.isMeeting || !isSame)) {
         paused.unlock();
         paused = null;
         dispatchEvent(new Event('beforeresume'));
         keepPlace();
-        if (!isSame || !await blazor().resumeCircuit().catch(() => false)) location.reload();
+        // A reload keeps what was typed into a form while the page was paused (drafts.js). A new circuit would empty the form.
+        const canResume = isSame && pathWithInput !== location.pathname;
+        if (!canResume || !await blazor().resumeCircuit().catch(() => false)) location.reload();
     } else if (!paused && !status.isMeeting && canPause()) {
         paused = { identity: status.identity, unlock: holdLock() };
         await blazor().pauseCircuit().catch(() => false);
