@@ -38,4 +38,18 @@ public sealed class CompressionTests
         var written = new FileInfo(Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "wwwroot", "hub.css"));
         Assert.InRange((await sheet.Content.ReadAsByteArrayAsync()).Length, 1_000, written.Length / 3);
     }
+
+    [Fact]
+    public async Task A_release_build_serves_scripts_and_styles_without_comments()
+    {
+        Needs.ReleaseBuild();
+        await using var host = await WholeHost.Start();
+        using var browser = await host.Browser(await host.Join("clerk", "Clerk", null, Duty.Clerk));
+
+        foreach (var file in (string[])["/shell.js", "/hub.css", "/CalCities.Collab.Web.styles.css"])
+        {
+            using var answer = await browser.Open(file);
+            Assert.DoesNotMatch(@"(?m)^( |//|/\*)", await answer.EnsureSuccessStatusCode().Text());
+        }
+    }
 }
