@@ -12,6 +12,9 @@ internal sealed class CircuitCompression(IHttpWebSocketFeature sockets, IHeaderD
     /// <summary>What is shorter fits three packets.</summary>
     internal const int From = 4_096;
 
+    /// <summary>A page's first rendering comes in about this many messages. They are compressed at any length.</summary>
+    internal const int OpeningMessages = 20;
+
     private const string Deflate = "permessage-deflate";
 
     /// <summary>A server may ask for this unoffered (RFC 7692, 7.1.1.2); ASP.NET Core only agrees to it.</summary>
@@ -40,6 +43,7 @@ internal sealed class CircuitCompression(IHttpWebSocketFeature sockets, IHeaderD
     private sealed class SparingSocket(WebSocket socket) : WebSocket
     {
         private bool isWithinMessage;
+        private long sent;
 
         public override WebSocketCloseStatus? CloseStatus => socket.CloseStatus;
         public override string? CloseStatusDescription => socket.CloseStatusDescription;
@@ -49,7 +53,8 @@ internal sealed class CircuitCompression(IHttpWebSocketFeature sockets, IHeaderD
         public override ValueTask SendAsync(
             ReadOnlyMemory<byte> buffer, WebSocketMessageType messageType, bool endOfMessage, CancellationToken cancellationToken)
         {
-            var isShort = !isWithinMessage && endOfMessage && buffer.Length < From;
+            var isOpening = ++sent <= OpeningMessages;
+            var isShort = !isOpening && !isWithinMessage && endOfMessage && buffer.Length < From;
             isWithinMessage = !endOfMessage;
             var flags = (endOfMessage ? WebSocketMessageFlags.EndOfMessage : WebSocketMessageFlags.None)
                 | (isShort ? WebSocketMessageFlags.DisableCompression : WebSocketMessageFlags.None);

@@ -20,7 +20,7 @@ public sealed class CircuitCompressionTests
     [InlineData("permessage-deflate; client_max_window_bits", CircuitCompression.From, true)]
     [InlineData("permessage-deflate; client_no_context_takeover", CircuitCompression.From, true)]
     [InlineData("x-unknown", CircuitCompression.From, false)]
-    public async Task Only_a_large_message_is_compressed_and_only_for_who_offered_it(string offer, int length, bool isCompressed)
+    public async Task Opening_and_large_messages_are_compressed_if_the_browser_offers(string offer, int length, bool isCompressed)
     {
         var builder = WebApplication.CreateSlimBuilder(["--urls", "http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
@@ -30,6 +30,8 @@ public sealed class CircuitCompressionTests
         server.Run(async (HttpContext http) =>
         {
             using var socket = await http.WebSockets.AcceptWebSocketAsync(new WebSocketAcceptContext());
+            for (var sent = 0; sent < CircuitCompression.OpeningMessages; sent++)
+                await socket.SendAsync(new byte[1].AsMemory(), WebSocketMessageType.Binary, endOfMessage: true, Cancel);
             await socket.SendAsync(new byte[length].AsMemory(), WebSocketMessageType.Binary, endOfMessage: true, Cancel);
             await wasRead.Task.WaitAsync(Cancel);
         });
@@ -37,8 +39,16 @@ public sealed class CircuitCompressionTests
 
         using var browser = new HttpClient { BaseAddress = new Uri(server.Urls.Single()) };
         using var answer = await Upgrade(browser, offer);
-        var frame = new byte[1];
-        await (await answer.Content.ReadAsStreamAsync(Cancel)).ReadExactlyAsync(frame, Cancel);
+        var frames = await answer.Content.ReadAsStreamAsync(Cancel);
+        var frame = new byte[2];
+        for (var read = 0; read < CircuitCompression.OpeningMessages; read++)
+        {
+            await frames.ReadExactlyAsync(frame, Cancel);
+            Assert.Equal(offer != "x-unknown", (frame[0] & IsCompressed) != 0);
+            await frames.ReadExactlyAsync(new byte[frame[1]], Cancel);
+        }
+
+        await frames.ReadExactlyAsync(frame, Cancel);
         wasRead.SetResult();
 
         Assert.Equal(isCompressed, (frame[0] & IsCompressed) != 0);

@@ -67,9 +67,11 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var page = await browser.Open("/signin");
         var css = Stylesheet().Match(await page.Text()).Groups[1].Value;
         using var file = await browser.Open($"/{css}");
+        using var changing = await browser.Open("/hub.css");
 
         Assert.Equal("no-store", page.Headers.CacheControl!.ToString());
-        Assert.Equal(("max-age=31536000, immutable", true), (file.Headers.CacheControl!.ToString(), file.Headers.ETag is not null));
+        Assert.Equal(("max-age=31536000, immutable", null), (file.Headers.CacheControl!.ToString(), file.Headers.ETag));
+        Assert.NotNull(changing.Headers.ETag);
     }
 
     [Fact]
