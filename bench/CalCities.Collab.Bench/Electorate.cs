@@ -18,7 +18,7 @@ internal sealed record Electorate(OpenVote Room, IReadOnlyList<CookieContainer> 
         TestHub.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     public static Task<MeasuredHost> Host(string connectionString) =>
-        MeasuredHost.Start($"--ConnectionStrings:Hub={connectionString}", $"--Cluster:SiloPort={Ports.Reserve()}");
+        MeasuredHost.Start($"--ConnectionStrings:Hub={connectionString}");
 
     public static async Task<Electorate> Assemble(TestHub hub, int electors, int guests)
     {

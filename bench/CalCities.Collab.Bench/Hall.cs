@@ -57,7 +57,7 @@ internal sealed class Hall : IAsyncDisposable
         var folder = Directory.CreateTempSubdirectory("collab-hall-");
         var database = $"Data Source={Path.Combine(folder.FullName, "collab.db")}";
         var cookies = await Assemble(database, members, threads);
-        var host = await MeasuredHost.Start($"--ConnectionStrings:Hub={database}", $"--Cluster:SiloPort={Ports.Reserve()}");
+        var host = await MeasuredHost.Start($"--ConnectionStrings:Hub={database}");
         var writer = await HubSession.With(host.Address, cookies[^1]).Connect();
         return new(folder, host, cookies, writer, await HubSession.With(host.Address, cookies[2]).Connect(), threads);
     }
