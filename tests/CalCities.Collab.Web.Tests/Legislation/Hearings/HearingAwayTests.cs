@@ -31,7 +31,8 @@ public sealed class HearingAwayTests : PagesOnAHub
 
         log.BeforeCall = () => Task.CompletedTask;
         await Until(() => page.FindAll(".agenda .name").Count > 0 && board.FindAll(".notice").Count == 0);
-        Assert.Empty(page.FindAll(".notice"));
+        // Each component hears of the recovery in its own turn.
+        await Until(() => page.FindAll(".notice").Count == 0);
 
         log.BeforeCall = () => throw new TimeoutException();
         await Until(() => page.FindAll(".notice").Count > 0 && board.FindAll(".notice").Count > 0);
