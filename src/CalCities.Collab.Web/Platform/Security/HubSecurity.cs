@@ -83,7 +83,7 @@ internal static class HubSecurity
         var page = http.Response.ContentType?.StartsWith("text/html", StringComparison.OrdinalIgnoreCase) == true;
         if (page || headers.CacheControl.Count == 0)
             headers.CacheControl = "no-store";
-        // A browser never asks whether an immutable file has changed.
+        // A browser has no need to ask whether an immutable file has changed.
         if (headers.CacheControl.ToString().EndsWith("immutable", StringComparison.Ordinal))
             headers.ETag = headers.LastModified = headers.AcceptRanges = default;
         return Task.CompletedTask;
