@@ -30,9 +30,10 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
         Object.defineProperty(WebSocket.prototype, 'onmessage', {
           set(hear) { set.call(this, message => setTimeout(() => this.loses || hear(message), delay)); },
         });
-        new MutationObserver(() => {
+        const refusals = new MutationObserver(() => {
           if (shown('#post-p1 .refusal')) write('refused', [...new Set([...read('refused'), '#post-p1 [data-key=agree]'])]);
-        }).observe(document, { childList: true, subtree: true });
+        });
+        refusals.observe(document, { childList: true, subtree: true });
 
         (async () => {
           for (let plan; (plan = read('plan')).length;) {
@@ -52,6 +53,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
             if (shown('.stopped')) write('refused', [...read('refused'), step]);
           }
           await until(() => !Object.keys(sessionStorage).some(key => key.startsWith('unanswered')));
+          refusals.disconnect();
           document.documentElement.dataset.finished = '';
         })();
         """;
