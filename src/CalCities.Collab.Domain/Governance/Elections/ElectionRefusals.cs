@@ -72,7 +72,7 @@ public static class ElectionRefusals
     public static readonly Refusal BadPapers = new("BadPapers",
         "Enter each race’s ballots, with its candidates only, and no more ballots than there are voters.");
     public static readonly Refusal NoQuorum = new("NoQuorum", "Too few ballots came back. Void this round, and open another.");
-    public static readonly Refusal LotDue = new("LotDue", "A tie has stopped the count. The inspectors draw a lot and enter it first.");
+    public static readonly Refusal LotDue = new("LotDue", "A tie has stopped the count. The inspectors must draw lots and enter the name.");
     public static readonly Refusal AnotherElection = new("AnotherElection",
         "Another election for one of these offices hasn’t ended. Find it in the group’s tab Meetings, and have it declared or ended.");
     public static readonly Refusal PlanNotNoted = new("PlanNotNoted",

@@ -34,7 +34,7 @@ internal static class Recount
         if (result.Tie is { } tie)
         {
             await errors.WriteLineAsync($"{StageWords.Of(tie, number => NameOf(file, number))} "
-                + "Draw a lot, and count again with that candidate’s number after --lot. Repeat --lot for each tie, in order.");
+                + "Draw lots, and count again with the drawn candidate’s number after --lot. Repeat --lot for each tie, in order.");
             return 1;
         }
 

@@ -109,7 +109,7 @@ public sealed partial class DiscussionTests
         await Tap(page, "#card-poll-3", "Tuesday, Jan 12, 2027, 2:30 p.m. 0");
         await hub.Door.Execute(Caller.InProcess(chair), Eq, new CommandId("off"), new GroupCommand.AllowSoundings(false));
         await Reads(page, ".question-card .option", "Friday, Jan 8, 2027 2", "Tuesday, Jan 12, 2027, 2:30 p.m. 1");
-        Assert.Contains("has turned soundings and straw polls off", Words(page.Find(".motions")), StringComparison.Ordinal);
+        Assert.Contains("has turned straw polls off", Words(page.Find(".motions")), StringComparison.Ordinal);
     }
 
     [Fact]

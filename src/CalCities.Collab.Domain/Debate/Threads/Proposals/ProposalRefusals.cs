@@ -54,7 +54,7 @@ public static class ProposalRefusals
         "The text that this suggestion changes has since been edited. Edit the wording yourself, or decline the suggestion.");
 
     public static readonly Refusal SoundingsOff =
-        new("SoundingsOff", "This group has turned soundings and straw polls off. Say what you think in a post, or at the meeting.");
+        new("SoundingsOff", "This group has turned straw polls off. Say what you think in a post, or at the meeting.");
     public static readonly Refusal BadAnswer = new("BadAnswer", "That is not one of the answers. Choose from those shown.");
     public static readonly Refusal BadPoll = new("BadPoll",
         $"A poll needs a question and 2 to {Poll.MaxChoices} different choices of up to {Poll.MaxLength} characters. "
