@@ -111,7 +111,7 @@ fi
 
 reports=$PWD/artifacts/tests/$suite
 rm -rf "$reports" && mkdir -p "$reports" "$scratch/tmp"
-runners=() projects=() limit=()
+runners=() codes=() projects=() limit=()
 ! has timeout || limit=(timeout -k 30 $project_limit)
 
 # filter PROJECT: the runner's arguments that choose this suite's tests. The rules run in every suite, with its number of random rounds.
@@ -145,11 +145,25 @@ start() {
   else
     bash "$script" &
   fi
-  runners+=($!) projects+=("$1")
+  runners[${#projects[@]}]=$!
+  projects+=("$1")
 }
 
 # wait_until_running COUNT: until no more than this many projects run.
-wait_until_running() { while [ "$(jobs -r | wc -l)" -gt "$1" ]; do sleep 1; show_progress; done; }
+# An exit code is read at once, because bash forgets it when another process gets the same id.
+wait_until_running() {
+  local at
+  while [ ${#runners[@]} -gt "$1" ]; do
+    sleep 1
+    show_progress
+    for at in "${!runners[@]}"; do
+      ! kill -0 "${runners[at]}" 2>/dev/null || continue
+      wait "${runners[at]}"
+      codes[at]=$?
+      unset 'runners[at]'
+    done
+  done
+}
 
 started=$SECONDS
 say "Testing${order_option:+ with $order_option}"
@@ -160,8 +174,7 @@ start Grains
 start Domain 19   # the rules wait for nothing, and take the time that the others leave
 wait_until_running 0
 for at in "${!projects[@]}"; do
-  wait "${runners[at]}"
-  count "${projects[at]}" $?
+  count "${projects[at]}" "${codes[at]}"
 done
 echo "tested in $((SECONDS - started)) s"
 
