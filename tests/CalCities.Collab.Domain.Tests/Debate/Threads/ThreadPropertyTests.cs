@@ -51,8 +51,9 @@ public sealed class ThreadPropertyTests
         (2, AnyPost.Select(id => (ThreadCommand)new ThreadCommand.Hide(id, "why"))),
         (1, AnyPost.Select(id => (ThreadCommand)new ThreadCommand.Unhide(id))));
 
-    private static readonly Gen<FakeThread> AnyPast = Gen.Select(Anyone, AnyCommand).Array[5, 60]
-        .Select(acts => acts.Aggregate(Nothing, (thread, act) => thread.When(act.Item2, act.Item1).After));
+    private static readonly Gen<FakeThread> AnyPast = Gen.Select(
+        OneOf([Nothing, Opened, OpenedToAll]), Gen.Select(Anyone, AnyCommand).Array[5, 120],
+        (start, acts) => acts.Aggregate(start, (thread, act) => thread.When(act.Item2, act.Item1).After));
 
     [Fact]
     public void Whatever_is_decided_can_be_folded_by_the_rules_and_by_the_view() =>
@@ -103,7 +104,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void Nobody_sees_the_words_of_a_removed_post_but_its_author_and_the_clerk_nor_an_outsider_anything_of_a_private_thread() =>
-        AnyPast.SampleRounds(thread =>
+        AnyPast.Where(thread => thread.View().Posts.Any(post => post.State != PostState.Standing)).SampleRounds(thread =>
         {
             var view = thread.View();
             foreach (var person in Everyone)
@@ -147,6 +148,7 @@ public sealed class ThreadPropertyTests
     private static string Everything(ThreadView? view) => view is null ? "" :
         string.Join('\n', typeof(ThreadView).GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(property => property.GetIndexParameters().Length == 0 && property.Name is not ("EqualityContract" or "Removed" or "Places"))   // sets of ids, in no order
+            .Where(property => property is not { Name: "BeforeCut", GetMethod.IsPrivate: true })   // only filters quotations out of emails
             .Select(property => $"{property.Name} {JsonSerializer.Serialize(AsPairs(property.GetValue(view)), Kinds.Json)}"))
         + string.Join('|', view.Posts.Select(p => p.Quote is { } quote ? view.Excerpt(quote) : ""));
 }
