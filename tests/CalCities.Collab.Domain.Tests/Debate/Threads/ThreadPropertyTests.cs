@@ -55,6 +55,12 @@ public sealed class ThreadPropertyTests
         OneOf([Nothing, Opened, OpenedToAll]), Gen.Select(Anyone, AnyCommand).Array[5, 120],
         (start, acts) => acts.Aggregate(start, (thread, act) => thread.When(act.Item2, act.Item1).After));
 
+    /// <summary>Random acts alone remove a post too seldom for the filter, which gives up after 100 tries.</summary>
+    private static readonly Gen<FakeThread> AnyPastWithARemovedPost = Gen.Select(AnyPast, AnyPost, AnyPost, (thread, hidden, withdrawn) =>
+            Everyone.Aggregate(thread, (past, person) => past.When(new ThreadCommand.Withdraw(withdrawn), person).After)
+                .When(new ThreadCommand.Hide(hidden, "why"), Chair).After)
+        .Where(thread => thread.View().Posts.Any(post => post.State != PostState.Standing));
+
     [Fact]
     public void Whatever_is_decided_can_be_folded_by_the_rules_and_by_the_view() =>
         AnyPast.SampleRounds(thread =>
@@ -104,7 +110,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void Nobody_sees_the_words_of_a_removed_post_but_its_author_and_the_clerk_nor_an_outsider_anything_of_a_private_thread() =>
-        AnyPast.Where(thread => thread.View().Posts.Any(post => post.State != PostState.Standing)).SampleRounds(thread =>
+        AnyPastWithARemovedPost.SampleRounds(thread =>
         {
             var view = thread.View();
             foreach (var person in Everyone)
