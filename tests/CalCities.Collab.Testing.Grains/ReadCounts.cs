@@ -11,7 +11,11 @@ namespace CalCities.Collab.Testing;
 public sealed class ReadCounts
 {
     private readonly ConcurrentDictionary<StreamId, bool> streams = [];
+    private readonly AsyncLocal<bool> isBackground = new();
     private int queries;
+
+    /// <summary>Create it before the host starts. The host's periodic jobs inherit the mark, while requests and grains don't.</summary>
+    public ReadCounts() => isBackground.Value = true;
 
     public int Queries => queries;
 
@@ -36,7 +40,7 @@ public sealed class ReadCounts
         Task<T> IHubDatabase.Read<T>(Func<DbConnection, Task<T>> work, CancellationToken cancel)
         {
             // The loops that poll the database in the background belong to no page.
-            if (work.Method.DeclaringType!.FullName!.Contains("Queries", StringComparison.Ordinal))
+            if (!counts.isBackground.Value && work.Method.DeclaringType!.FullName!.Contains("Queries", StringComparison.Ordinal))
                 Interlocked.Increment(ref counts.queries);
             return real.Read(work, cancel);
         }
@@ -46,7 +50,8 @@ public sealed class ReadCounts
     {
         public Task<ImmutableArray<StoredEvent>> ReadAfter(StreamId stream, long version, CancellationToken cancel = default)
         {
-            counts.streams[stream] = true;
+            if (!counts.isBackground.Value)
+                counts.streams[stream] = true;
             return real.ReadAfter(stream, version, cancel);
         }
 

@@ -1,15 +1,17 @@
 using System.Net;
 using CalCities.Collab.Front;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Shell;
 
 /// <summary>No main page reads or sends more because the league is older.</summary>
 public sealed class HistoryCostTests
 {
-    /// <summary>What background jobs of a new host may read meanwhile. A page that read all history would add dozens.</summary>
+    /// <summary>What the grains of a new host may read meanwhile. A page that read all history would add dozens.</summary>
     private const int Slack = 8;
 
     /// <summary>Two such years fill the first page of every list.</summary>
@@ -27,6 +29,7 @@ public sealed class HistoryCostTests
                      where six.Queries > two.Queries + Slack || six.Streams > two.Streams + Slack || six.Bytes > two.Bytes * 5 / 4
                      select $"{two} became {six}").ToList();
         Assert.True(grown.Count == 0, string.Join('\n', grown));
+        Assert.Contains(old, cost => cost is { Queries: > 0, Streams: > 0 });
     }
 
     private static async Task<List<Cost>> CostsAfter(int years)
@@ -37,6 +40,8 @@ public sealed class HistoryCostTests
         List<Cost> costs = [];
         await using (var host = await WholeHost.StartWith(counts.AddTo, $"--ConnectionStrings:Hub={database}"))
         {
+            // Otherwise the first page that cites the ledger would enter all past results.
+            await host.Services.GetRequiredService<Notary>().CatchUp(TestContext.Current.CancellationToken);
             foreach (var (who, address) in AgedLeague.Pages)
             {
                 using var browser = await host.Browser(who);
