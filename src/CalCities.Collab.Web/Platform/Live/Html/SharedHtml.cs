@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// What many pages show alike, rendered once. A circuit holds a reference to it instead of its elements' frames. The framework renders
-/// it, so people's text is encoded as anywhere else.
+/// HTML that a circuit holds and sends as one string, which is much smaller than its elements' frames. Many pages can share it.
+/// The framework renders it, so people's text is encoded as anywhere else.
 /// </summary>
 public sealed class SharedHtml
 {
