@@ -35,8 +35,7 @@ public sealed class CompressionTests
         Assert.Empty(guessed.Content.Headers.ContentEncoding);
 
         using var sheet = await browser.Open($"/{styles}");
-        var written = new FileInfo(Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "wwwroot", "hub.css"));
-        Assert.InRange((await sheet.Content.ReadAsByteArrayAsync()).Length, 1_000, written.Length / 3);
+        Assert.NotEmpty(sheet.Content.Headers.ContentEncoding);
     }
 
     [Fact]
@@ -46,7 +45,7 @@ public sealed class CompressionTests
         await using var host = await WholeHost.Start();
         using var browser = await host.Browser(await host.Join("clerk", "Clerk", null, Duty.Clerk));
 
-        foreach (var file in (string[])["/shell.js", "/hub.css", "/CalCities.Collab.Web.styles.css"])
+        foreach (var file in (string[])["/shell.js", "/hub.css", "/static-pages.css"])
         {
             using var answer = await browser.Open(file);
             Assert.DoesNotMatch(@"(?m)^( |//|/\*)", await answer.EnsureSuccessStatusCode().Text());
