@@ -39,6 +39,9 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await visitor.Page.GotoAsync("/hearings");
         await Expect(visitor.Page.GetByRole(AriaRole.Region, new() { Name = "Live:" }).First).ToBeVisibleAsync();
         Assert.Empty(await visitor.SeriousBarriers());
+        await Expect(others).ToBeVisibleAsync();
+        await visitor.Page.EmulateMediaAsync(new() { Media = Media.Print });
+        await Expect(others).ToBeHiddenAsync();
         await visitor.Leave();
         Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
 
