@@ -10,7 +10,8 @@ namespace CalCities.Collab;
 public sealed class HostProcess : IAsyncDisposable
 {
     /// <summary>A first start makes tables and fills the demonstration, on two cores that a browser and a database share.</summary>
-    private static readonly TimeSpan StartLimit = 3 * Effort.Patience;
+    private static readonly int StartSlowness = Effort.Of(3, 5);
+    private static readonly TimeSpan StartLimit = StartSlowness * Effort.Patience;
 
     // Below the range from which the system takes ports for outgoing connections, so that a port is still free after a restart.
     private const int FirstPort = 15_000;
@@ -100,6 +101,10 @@ public sealed class HostProcess : IAsyncDisposable
         process.BeginErrorReadLine();
         await Ready(process);
     }
+
+    /// <summary>Waits for words that the host prints while it starts, for as long as a start may take.</summary>
+    public Task Prints(string words) =>
+        Polling.Until($"the host prints “{words}”", () => Task.FromResult(Output.Contains(words, StringComparison.Ordinal)), StartSlowness);
 
     /// <summary>Kills the program with SIGKILL: nobody is told, nothing is tidied up.</summary>
     public async Task Kill()

@@ -18,7 +18,7 @@ public sealed class DatabaseOutageTests(Chromium chromium)
         using var line = new DatabaseLine(database);
         await using var host = HostProcess.Prepared(null, [line.Setting, .. DemonstrationHub.Settings]);
         var starting = host.Start();
-        await Polling.Until(step, () => Task.FromResult(host.Output.Contains(step, StringComparison.Ordinal)));
+        await host.Prints(step);
 
         line.Cut();
         await Polling.Throughout(TimeSpan.FromSeconds(seconds), async () => Assert.Null(await host.Readiness()));

@@ -21,7 +21,7 @@ public sealed class StoppingTests
     {
         await using var host = HostProcess.Prepared(null);
         var start = host.Start();
-        await Polling.Until("it fills", () => Task.FromResult(host.Output.Contains("Filling the demonstration", StringComparison.Ordinal)));
+        await host.Prints("Filling the demonstration");
 
         Assert.Equal(0, await host.Stop());
 
