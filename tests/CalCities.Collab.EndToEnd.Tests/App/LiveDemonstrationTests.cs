@@ -42,6 +42,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(others).ToBeVisibleAsync();
         await visitor.Page.EmulateMediaAsync(new() { Media = Media.Print });
         await Expect(others).ToBeHiddenAsync();
+        await Expect(visitor.Page.GetByText("Everything else is made up.")).ToBeVisibleAsync();
         await visitor.Leave();
         Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
 
