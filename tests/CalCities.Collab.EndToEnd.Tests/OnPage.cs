@@ -12,6 +12,13 @@ internal static class OnPage
 
     public static Task Press(Visitor visitor, string button) => Button(visitor, button).ClickAsync();
 
+    /// <summary>Waits until a page with a matching address has loaded. Playwright's WaitForURLAsync can miss the navigation.</summary>
+    public static async Task ArrivesAt(this IPage page, string pattern)
+    {
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex(pattern));
+        await page.WaitForFunctionAsync("() => document.readyState === 'complete'");
+    }
+
     /// <summary>The bell has it, and a click leads to where it happened.</summary>
     public static async Task Notified(Visitor visitor, string of)
     {

@@ -21,16 +21,16 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Expect(box).ToHaveAttributeAsync("aria-activedescendant", "suggestion-0");
         Assert.Empty(await member.SeriousBarriers());
         await box.PressAsync("Enter");
-        await page.WaitForURLAsync("**/bills/202520260SB594");
+        await page.ArrivesAt("/bills/202520260SB594$");
         await member.Loaded();
 
         await box.FillAsync("lanfill");
         await box.PressAsync("Enter");
         await Expect(about).ToContainTextAsync("Showing results for landfill.");
         await page.GetByRole(AriaRole.Navigation, new() { Name = "Kinds of results" }).GetByText("Discussions").PressAsync("Enter");
-        await page.WaitForURLAsync("**/search?q=lanfill&kind=discussions");
+        await page.ArrivesAt(@"/search\?q=lanfill&kind=discussions$");
         await page.Locator("main a[href*='#post-']:has(mark:text('landfill'))").First.PressAsync("Enter");
-        await page.WaitForURLAsync("**/threads/*#post-*");
+        await page.ArrivesAt("/threads/[^/]+#post-");
         await member.Loaded();
 
         await page.GotoAsync("/search?q=%22debris+removal,+shelter%22");

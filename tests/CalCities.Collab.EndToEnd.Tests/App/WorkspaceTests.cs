@@ -32,7 +32,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
         await desk.Page.GetByRole(AriaRole.Combobox, new() { Name = "Search the hub" }).PressSequentiallyAsync("email sett");
         await desk.Page.GetByRole(AriaRole.Option, new() { Name = "Email settings" }).First.ClickAsync();
-        await desk.Page.WaitForURLAsync("**/me/notices");
+        await desk.Page.ArrivesAt("/me/notices$");
         await Expect(count).ToHaveTextAsync($"{before - 1} unread");
         await desk.Leave();
     }
@@ -106,7 +106,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await using Visitor member = await chromium.Visit(hub.Address, new(390, 844)), asked = await chromium.Visit(hub.Address);
         await member.SignIn("eq-member-26", "/people/delegate-002");
         await member.Page.GetByRole(AriaRole.Link, new() { Name = "Ask in a discussion" }).ClickAsync();
-        await member.Page.WaitForURLAsync("**/threads/new?to=delegate-002");
+        await member.Page.ArrivesAt(@"/threads/new\?to=delegate-002$");
         await Expect(member.Page.GetByLabel("All members")).ToBeCheckedAsync();
         await member.Page.GetByLabel("What is it about?").FillAsync("Your hauling contract");
         await member.Page.Locator("#live #group").SelectOptionAsync("eq");

@@ -85,7 +85,7 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
         await PressUnanswered(phone, "Yes");
         await phone.Page.Locator("button.me").ClickAsync();
         await Press(phone, "Sign out");
-        await phone.Page.WaitForURLAsync("**/signin");
+        await phone.Page.ArrivesAt("/signin$");
         await NothingIsKept(phone);
 
         Assert.Empty(await committee.News());

@@ -94,7 +94,7 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
         await Pause(page);
         await page.Context.ClearCookiesAsync();
         await page.EvaluateAsync("wait(1)");
-        await page.WaitForURLAsync(address => address.Contains("/signin", StringComparison.Ordinal));
+        await page.ArrivesAt("/signin");
         await staff.Leave();
     }
 
