@@ -128,6 +128,6 @@ public sealed class TestHub : IAsyncDisposable
     }
 
     /// <summary>Each connection to PostgreSQL is a process that reads the catalog anew: more work than most tests give it.</summary>
-    private static string? WithFewConnections(string? database) =>
+    public static string? WithFewConnections(string? database) =>
         !Effort.IsLong && database?.StartsWith("Host=", StringComparison.Ordinal) is true ? $"Maximum Pool Size=4;{database}" : database;
 }

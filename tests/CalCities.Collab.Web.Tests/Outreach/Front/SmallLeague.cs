@@ -71,7 +71,7 @@ public sealed class SmallLeagueOnPostgres : SmallLeague
     private readonly PostgresFixture database = new();
 
     protected override string[] Settings =>
-        [$"--ConnectionStrings:Hub={database.ConnectionString}", $"--Cluster:SiloPort={Ports.Reserve()}"];
+        [$"--ConnectionStrings:Hub={TestHub.WithFewConnections(database.ConnectionString)}", $"--Cluster:SiloPort={Ports.Reserve()}"];
 
     public override async ValueTask InitializeAsync()
     {
