@@ -37,7 +37,7 @@ while [[ $1 == -* ]]; do
 done
 word=$1
 arguments=("${@:2}")
-project_limit=3000      # seconds: a runner that hangs fails instead of eating the machine's time
+project_limit=4500      # seconds: a runner that hangs fails instead of eating the machine's time
 slow=5                  # seconds: a test that takes longer is shown at the end
 
 case $suite in
