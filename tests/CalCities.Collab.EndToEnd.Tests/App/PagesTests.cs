@@ -181,7 +181,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         await visitor.Page.Keyboard.PressAsync("Tab");
         Assert.Equal("Skip to the page", await visitor.Page.EvaluateAsync<string>("document.activeElement.textContent"));
         await visitor.Page.Keyboard.PressAsync("Enter");
-        await visitor.Page.WaitForFunctionAsync("document.activeElement.matches('main#page')");
+        await visitor.Page.WaitForFunctionAsync("() => document.activeElement.matches('main#page')");
         for (var presses = 0; presses < Effort.Of(gate: 6, full: 12); presses++)
         {
             await visitor.Page.Keyboard.PressAsync("Tab");

@@ -55,7 +55,7 @@ public sealed partial class ThreadPageTests
         await reader.Page.EvaluateAsync("window.loses = true");
 
         await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n2"), "Off topic"));
-        await reader.Page.WaitForFunctionAsync("window.lost");
+        await reader.Page.WaitForFunctionAsync("() => window.lost");
         await reader.Page.EvaluateAsync("window.loses = false");
         await reader.DropConnection();
 
@@ -72,7 +72,7 @@ public sealed partial class ThreadPageTests
         await using var chair = await Client("eq-chair");
         await hub.Grains.GetGrain<IThreadGrain>(thread.Value)
             .Signal([.. Enumerable.Range(0, Discussion.Crowd).Select(i => new Passing(new($"here-{i}"), Passing.Here))]);
-        await reader.Page.WaitForFunctionAsync($"Number(document.querySelector('.room').dataset.here) > {Discussion.Crowd}");
+        await reader.Page.WaitForFunctionAsync($"() => Number(document.querySelector('.room').dataset.here) > {Discussion.Crowd}");
 
         await Post(chair, thread, "n9", "Said to a full hall.");
 
