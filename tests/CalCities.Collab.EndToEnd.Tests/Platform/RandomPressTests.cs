@@ -30,8 +30,10 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
         Object.defineProperty(WebSocket.prototype, 'onmessage', {
           set(hear) { set.call(this, message => setTimeout(() => this.loses || hear(message), delay)); },
         });
+        const refuse = step => write('refused', [...new Set([...read('refused'), step])]);
         const refusals = new MutationObserver(() => {
-          if (shown('#post-p1 .refusal')) write('refused', [...new Set([...read('refused'), '#post-p1 [data-key=agree]'])]);
+          if (shown('#post-p1 .refusal')) refuse('#post-p1 [data-key=agree]');
+          if (shown('#notes')?.textContent.includes('still loading, so nothing was done')) refuse('[data-local=post]');
         });
         refusals.observe(document, { childList: true, subtree: true });
 
@@ -40,17 +42,18 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
             const [{ wait, step }, ...rest] = plan;
             await until(() => shown('[data-press]'));
             await pause(wait);
+            // A page may reload itself during this wait, so the step stays in the plan until then.
+            if (!['reload', 'calls', 'answers'].includes(step)) await until(() => shown(step));
             write('plan', rest);
             if (step === 'reload') return location.reload();
             if (step === 'calls' || step === 'answers') {
               if (socket) setTimeout(cut => cut.close(), 400, Object.assign(socket, { loses: socket.loses ?? step }));
               continue;
             }
-            await until(() => shown(step));
             if (step.includes('local=post')) shown('.composer textarea').value = 'Said once.';
             shown('.stopped')?.remove();
             shown(step).click();
-            if (shown('.stopped')) write('refused', [...read('refused'), step]);
+            if (shown('.stopped')) refuse(step);
           }
           await until(() => !Object.keys(sessionStorage).some(key => key.startsWith('unanswered')));
           refusals.disconnect();
@@ -103,6 +106,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
         random.Shuffle(steps);
         var longest = 20_000 / (steps.Length + 5);
         var plan = JsonSerializer.Serialize(steps.Select(step => new { step, wait = random.Next(4) == 0 ? 0 : random.Next(longest) }));
+        TestContext.Current.TestOutputHelper?.WriteLine($"{page}: {plan}");
         await visitor.Page.EvaluateAsync(
             "set => { Object.assign(sessionStorage, set); }", new { plan, delay = random.Next(150), refused = "[]" });
         await visitor.Page.GotoAsync(page, new() { WaitUntil = Microsoft.Playwright.WaitUntilState.Commit });
