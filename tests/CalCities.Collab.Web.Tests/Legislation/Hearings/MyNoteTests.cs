@@ -1,0 +1,41 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Hearings;
+
+public sealed class MyNoteTests : PagesOnAHub
+{
+    protected override async Task Begin() => await SignIn(await Hub.Join("davis", "Mayor", "Davis"));
+
+    [Fact]
+    public async Task The_form_keeps_the_focus_until_the_page_has_read_the_saved_note()
+    {
+        var mayor = new Byline("Mayor", "Davis", null, Duty.None);
+        var entry = new HearingEntry(1, new(MomentKind.ItemUp, null, null, ""), TestClock.Now, null, mayor, false, null);
+        TaskCompletionSource reading = new(), read = new();
+        var note = Render<MyNote>(given => given
+            .Add(one => one.Hearing, HearingId.Of("CX15", California.Day(TestClock.Now)))
+            .Add(one => one.Heard, new(SomeBills.Number.Id, "AB 9001", 1, null, null, null, null, [entry], null))
+            .Add(one => one.Entry, entry)
+            .Add(one => one.Notes, [])
+            .Add(one => one.Changed, async () =>
+            {
+                reading.SetResult();
+                await read.Task.WaitAsync(Patience, Xunit.TestContext.Current.CancellationToken);
+            }));
+        await note.InvokeAsync(() => note.Find("button").ClickAsync());
+        await note.InvokeAsync(() => note.Find("textarea").Change("Ask about haulers."));
+
+        var saving = note.InvokeAsync(() => note.Find("form").SubmitAsync());
+        await reading.Task.WaitAsync(Patience, Xunit.TestContext.Current.CancellationToken);
+        note.Render();
+        JSInterop.VerifyFocusAsyncInvoke(1);
+
+        read.SetResult();
+        await saving;
+        await note.WaitForAssertionAsync(() => JSInterop.VerifyFocusAsyncInvoke(2), Patience);
+        Assert.Empty(note.FindAll("form"));
+    }
+}
