@@ -14,6 +14,7 @@ public sealed class InProcessHub : IAsyncDisposable
     [
         "--Logging:LogLevel:Default=Error", "--Logging:LogLevel:Microsoft=Error",
         "--Logging:LogLevel:Microsoft.Hosting.Lifetime=None", "--Logging:LogLevel:Orleans=None",
+        "--Logging:LogLevel:Microsoft.AspNetCore.Components.Web.ErrorBoundary=Warning",   // why a page could not be shown
     ];
 
     private readonly WebApplication app;
