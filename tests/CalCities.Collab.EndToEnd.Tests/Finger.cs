@@ -22,6 +22,7 @@ internal sealed class Finger(IPage page, float x, float y)
         const { send } = WebSocket.prototype;
         const count = (data, name) => (typeof data === 'string' ? data : new TextDecoder().decode(data)).split(name).length - 1;
         window.openCalls = 0;
+        window.isHeld = words => held.some(({ message }) => count(message.data, words) > 0);
         WebSocket.prototype.send = function (data) {
           openCalls += count(data, 'BeginInvokeDotNetFromJS');
           send.call(this, data);
@@ -33,7 +34,7 @@ internal sealed class Finger(IPage page, float x, float y)
               openCalls -= count(message.data, 'JS.EndInvokeDotNet');
               window.hubAskedForFocus ||= count(message.data, 'domWrapper.focus') > 0;
             };
-            set.call(this, message => window.held ? held.push(() => hear(message)) : hear(message));
+            set.call(this, message => window.held ? held.push({ message, hear }) : hear(message));
           },
         });
         """;
@@ -69,7 +70,19 @@ internal sealed class Finger(IPage page, float x, float y)
 
     public Task HoldTheLine() => page.EvaluateAsync("window.held = []");
 
+    /// <summary>Waits until a message with these words is among those held back.</summary>
+    public Task HeldBack(string words) => page.WaitForFunctionAsync("words => isHeld(words)", words);
+
     public Task FreeTheLine() => FreeTheLine(page);
 
-    public static Task FreeTheLine(IPage on) => on.EvaluateAsync("() => { window.held?.forEach(hear => hear()); window.held = null; }");
+    public static Task FreeTheLine(IPage on) =>
+        on.EvaluateAsync("() => { window.held?.forEach(({ message, hear }) => hear(message)); window.held = null; }");
+
+    /// <summary>Returns once the hub has asked the page to move the focus, whether or not it moved.</summary>
+    public static async Task FreeTheLineAndWaitForFocus(IPage on)
+    {
+        await on.EvaluateAsync("window.hubAskedForFocus = false");
+        await FreeTheLine(on);
+        await on.WaitForFunctionAsync("() => window.hubAskedForFocus");
+    }
 }

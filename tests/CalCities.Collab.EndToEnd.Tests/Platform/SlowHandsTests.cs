@@ -39,7 +39,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await committee.Do(new MeetingCommand.SecondMotion(1, SmallCommittee.Members[2]));
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await Assertions.Expect(Part(awake, "Call the roll")).ToBeVisibleAsync();
-        await asleep.Page.EvaluateAsync("() => { held.forEach(hear => hear()); window.held = null; }");
+        await Finger.FreeTheLine(asleep.Page);
 
         await Assertions.Expect(part is "" ? Button(asleep, "Yes") : asleep.Page.GetByText("Voting now")).ToBeVisibleAsync();
         await asleep.Leave();

@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
 using static Microsoft.Playwright.Assertions;
@@ -25,9 +26,7 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
         await admin.Page.Locator(".mud-table-body .btn").First.PressAsync("Enter");
         await Button(admin, "End all sessions").FocusAsync();
 
-        await admin.Page.EvaluateAsync("window.hubAskedForFocus = false");
-        await Finger.FreeTheLine(admin.Page);
-        await admin.Page.WaitForFunctionAsync("() => window.hubAskedForFocus");
+        await Finger.FreeTheLineAndWaitForFocus(admin.Page);
 
         Assert.Equal("End all sessions", await admin.Page.EvaluateAsync<string>("document.activeElement.textContent"));
         await admin.Page.Keyboard.PressAsync("Enter");
@@ -56,6 +55,30 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
         var expected = goesOn ? chair.Page.Locator("#find") : Button(chair, "Open the roll");
         Assert.True(await expected.EvaluateAsync<bool>("control => control === document.activeElement"));
         await chair.Leave();
+    }
+
+    [Fact]
+    public async Task A_page_keeps_working_when_the_control_that_should_get_the_focus_is_gone()
+    {
+        var seat = SmallCommittee.Members[0];
+        await using var committee = await Found(hub.Address);
+        await committee.Meet(Moment.Speaking);
+        await using var member = await Enter(seat.Value, $"/meetings/{committee.Meeting}");
+        await Open(member, "Make a motion");
+        await member.Page.ClickAsync("[data-kind=Main]");
+        await Expect(member.Page.Locator(".writing h3")).ToBeFocusedAsync();
+        var finger = await Finger.Over(Button(member, "Cancel"));
+
+        await finger.HoldTheLine();
+        await Press(member, "Cancel");
+        await finger.HeldBack("Make a motion");
+        await committee.Do(new MeetingCommand.Leave(seat), Clerk);
+        await finger.HeldBack("I am in the room");
+        await Finger.FreeTheLineAndWaitForFocus(member.Page);
+
+        await Press(member, "I am in the room");
+        await Expect(member.Page.Locator("summary", new() { HasText = "Make a motion" })).ToBeVisibleAsync();
+        await member.Leave();
     }
 
     [Fact]

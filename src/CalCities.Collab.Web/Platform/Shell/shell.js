@@ -143,7 +143,9 @@ new MutationObserver(changes => {
 function guardFocus() {
   const domWrapper = Blazor._internal?.domWrapper ?? {}, { focus } = domWrapper;
   domWrapper.focus = (element, preventScroll) => {
-    const dialog = element?.closest?.('.mud-dialog');
+    // A live update may have removed the element since. Blazor would throw, and an error would replace the page.
+    if (!element) return;
+    const dialog = element.closest?.('.mud-dialog');
     if (dialog ? dialog.contains(document.activeElement) && hasMovedOn() : hasMovedOn()) return;
     focus(element, preventScroll || hasScrolled);
     focusAtPress = document.activeElement;
