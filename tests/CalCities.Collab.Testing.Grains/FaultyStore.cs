@@ -42,6 +42,9 @@ internal sealed class FaultyStore(IEventStore real) : IEventStore
     /// <summary>Done whenever someone asks how long the log is: what it records makes a log that never rests.</summary>
     public Func<Task>? BeforeHead { get; set; }
 
+    /// <summary>Done before each page of the whole log is read, with the position that the page follows.</summary>
+    public Func<long, Task>? BeforePage { get; set; }
+
     /// <summary>Done after each page of the whole log was read and before it is handed out.</summary>
     public Func<Task>? AfterPage { get; set; }
 
@@ -63,6 +66,8 @@ internal sealed class FaultyStore(IEventStore real) : IEventStore
 
     public async Task<ImmutableArray<StoredEvent>> ReadAllAfter(long position, CancellationToken cancel = default)
     {
+        if (BeforePage is { } before)
+            await before(position);
         var page = await real.ReadAllAfter(position, cancel);
         if (AfterPage is { } after)
             await after();

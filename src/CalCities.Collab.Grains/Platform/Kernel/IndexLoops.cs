@@ -136,11 +136,13 @@ internal sealed class IndexLoops(
     /// <summary>Gives the loop's indexes the next page of the log.</summary>
     private async Task Step(List<Cursor> loop)
     {
-        // An index that rejoins meanwhile waits for the next step, which starts at its position.
         Cursor[] cursors = [.. loop];
         var (target, poked) = (sharedAt, feed.Poked);
         var from = cursors.Select(cursor => cursor.Position).Append(loop == shared ? sharedAt : long.MaxValue).Min();
         var page = await feed.After(from, poked);
+        // An index that rejoined during the read counts as current, so the step starts again and includes it.
+        if (loop.Count > cursors.Length)
+            return;
         var end = page.Length == 0 ? 0 : page.End;
         var behind = Array.FindAll(cursors, cursor => cursor.Position < end);
         var topics = behind.Length == 0 ? [] : await Write(behind, page);

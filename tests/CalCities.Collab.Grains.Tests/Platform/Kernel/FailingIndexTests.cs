@@ -62,6 +62,31 @@ public sealed class FailingIndexTests
     }
 
     [Fact]
+    public async Task An_index_that_rejoins_during_a_slow_read_gets_the_next_event_together_with_the_others()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using var running = await Start(database);
+        var store = (FaultyStore)hub.Services.GetRequiredService<IEventStore>();
+        var slowRead = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        store.BeforePage = after => after == 0 ? Task.CompletedTask : slowRead.Task;
+        members.Fault = _ =>
+        {
+            members.Fault = null;
+            throw new InvalidOperationException("A bug.");
+        };
+        var first = await Join("a");
+        await hub.CaughtUp();
+
+        List<long> othersAt = [];
+        members.Fault = async _ => othersAt.Add((await Feed.Reached()).Shared);
+        await Join("b");
+        slowRead.SetResult();
+        await hub.CaughtUp();
+
+        Assert.Equal([first], othersAt);
+    }
+
+    [Fact]
     public async Task While_one_index_is_rebuilt_the_others_advance_what_is_due_is_sent_and_nobody_is_asked_to_be_the_first_admin()
     {
         await using var database = await KeptDatabase.New("SQLite");
@@ -134,6 +159,7 @@ public sealed class FailingIndexTests
             var services = builder.Services;
             services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(MemberIndex)));
             services.AddSingleton<IIndex>(members);
+            FaultyStore.Break(builder);
             if (waitsForLists)
                 builder.AddCatchingUp();
         });
