@@ -83,7 +83,8 @@ public sealed class RestoreTests : IDisposable
         foreach (var (number, (by, command)) in steps.Index())
         {
             Assert.Empty(Directory.GetFiles(folder, "collab-extra-*"));
-            Assert.IsType<Outcome.Recorded>(await host.Door.Execute(by, officers, new($"step-{number}"), command, Cancel));
+            var outcome = await host.Door.Execute(by, officers, new($"step-{number}"), command, Cancel);
+            await host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
         }
 
         await Until(() => Task.FromResult(Directory.GetFiles(folder, "collab-extra-*.backup").Length > 0));
