@@ -70,6 +70,8 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
         await using var watch = await topics.Open(new Viewed(stream), member, Step, present: false, cancel);
         watch.NotifyAtOnce();
+        // A command's acknowledgment can reach the program before its events reach this host's shared view.
+        var isCaughtUp = await watch.TryCatchUp(cancel);
         // Once for all waits: a wait with a token of its own would allocate for each event and follower.
         await using var ending = cancel.Register(() => news.Writer.TryWrite(true));
         var current = false;
@@ -94,13 +96,13 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
                 }
             }
 
-            if (watch.View is null && watch.State is LiveState.Live)
+            if (isCaughtUp && watch.View is null && watch.State is LiveState.Live)
             {
                 yield return new(new(TopicMessage.NoneType));
                 yield break;
             }
 
-            if (watch.State is LiveState.Broken || watch.View is null)
+            if (!isCaughtUp || watch.State is LiveState.Broken || watch.View is null)
             {
                 yield return Stopped;
                 yield break;

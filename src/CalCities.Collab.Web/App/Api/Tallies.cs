@@ -46,6 +46,12 @@ internal static class Tallies
     {
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
         await using var watch = await topics.Open(meeting, member, Step, present: false, cancel);
+        if (!await watch.TryCatchUp(cancel))
+        {
+            yield return Stopped;
+            yield break;
+        }
+
         for (TallyMessage? told = null; ; await news.Reader.ReadAsync(cancel))
         {
             if (watch.State is LiveState.Broken || watch.View is null)

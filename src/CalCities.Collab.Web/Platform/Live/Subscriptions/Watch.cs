@@ -70,8 +70,22 @@ internal sealed class StreamWatch<TSight, TView, TEvent> : Watch<TView>
     public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) => Reach(outcome.Version, cancel);
 
     /// <summary>Waits ten seconds at most until the view includes every command that was acknowledged before this call.</summary>
-    public async Task CatchUp(CancellationToken cancel) =>
-        await Reach(await Topics.Source.Stream<TEvent>(Stream).CommittedVersion(), cancel);
+    public async Task<bool> CatchUp(CancellationToken cancel) =>
+        await Reach(await Topics.Source.Stream<TEvent>(Stream).CommittedVersion().WaitAsync(cancel), cancel);
+
+    /// <summary>Catches up in the same way, but returns false instead of throwing when the stream can't be read.</summary>
+    public async Task<bool> TryCatchUp(CancellationToken cancel)
+    {
+        try
+        {
+            return await CatchUp(cancel);
+        }
+        catch (Exception failure) when (!cancel.IsCancellationRequested)
+        {
+            Topics.Logger.LogWarning(failure, "The latest version of {Stream} can't be read.", Stream);
+            return false;
+        }
+    }
 
     public override void Signal(string kind)
     {
