@@ -10,11 +10,11 @@ internal static class HubSettings
         "No file is read.");
 
     public static readonly Setting Address = new(
-        "Hub:Address", "The address that members open. Allowed names, HTTPS and the links in emails follow from it.",
+        "Hub:Address", "The address that members open. It sets the accepted host name, HTTPS and the links in emails.",
         "https://hub.example.org", "Unless AllowedHosts is set, only this computer can open the hub or the links in its emails.")
     { Form = Form.Site, IsExpected = true };
 
-    public static readonly Setting LogFormat = new("Logs:Format", "How the log is written: a line of text or of JSON for each event.",
+    public static readonly Setting LogFormat = new("Logs:Format", "How the log is written: a line of text or of JSON for each message.",
         "json", "Text.")
     { Form = Form.OneOf("text", "json") };
 
@@ -43,7 +43,7 @@ internal static class HubSettings
         { IsExpected = true, Needs = ["Mail:From"] },
         new("Mail:Port", "Its port: 465 is encrypted from the start, others by STARTTLS.", "465", "587") { Form = Form.Port },
         new("Mail:From", "The sender. Bounces go there too.", "hub@example.org", "No email can be sent.") { Form = Form.Sender },
-        new("Mail:UserName", "The account at the mail server.", "hub@example.org", "The hub does not sign in there."),
+        new("Mail:UserName", "The account at the mail server.", "hub@example.org", "No sign-in, or Mail:From with OAuth."),
         new("Mail:Password", "Its password.", "secret", "None is sent.") { IsSecret = true },
         new("Mail:UseTls", "Turn it off only for a mail server on this machine.", "false", "Encrypted.") { Form = Form.Switch },
         new("Mail:OAuth:TokenAddress", "Where the hub gets a token to use instead of a password.",
@@ -54,7 +54,7 @@ internal static class HubSettings
         new("Mail:OAuth:Scope", "What the token is for.", "https://outlook.office365.com/.default", "No token is asked for."),
         new("Mail:PickupFolder", "Instead of a server: a folder where each email is left as a file.", "/var/spool/collab",
             "Mail:Host is used.") { Needs = ["Mail:From"] },
-        new("Mail:PerMinute", "The most emails that the hub sends in a minute. A fifth is reserved for links that people ask for.", "120",
+        new("Mail:PerMinute", "The most emails that the hub sends in a minute. A fifth is kept for sign-in and briefing links.", "120",
             "30 with smtp.office365.com, otherwise no limit.") { Form = Form.Number(1) },
         new("Mail:Links", "What links in emails begin with, if not Hub:Address.", "https://hub.example.org:8443", "Hub:Address."),
         new("Mail:MentionWaitSeconds", "How long the email about a post waits, so that its author can correct it.", "120", "60")
@@ -84,7 +84,7 @@ internal static class HubSettings
         new("Backups:CopyProgram", "A program that copies a backup to another machine. It gets the file’s path.", "/usr/bin/collab-copy",
             "The hub makes no copies."),
 
-        new("OpenStates:Address", "The zip or CSV of legislators’ offices and committees that staff download.",
+        new("OpenStates:Address", "The zip or CSV of legislators’ offices and committees. The hub fetches it when staff ask.",
             "https://data.openstates.org/people/current/ca.csv", "The zip of Open States’ repository of people.") { Form = Form.Link },
         new("Extracts:Folder", "The folder whose zips of the Legislature’s extract are imported.", "/var/lib/collab/extracts",
             "extracts beside the SQLite file, else data/extracts."),
@@ -94,7 +94,7 @@ internal static class HubSettings
         new("Extracts:At", "When the Legislature’s nightly extract is expected, in California time. Hourly checks count from then.",
             "22:30", "21:45") { Form = Form.Time },
 
-        new("Cluster:Address", "Where other hosts on the same PostgreSQL reach this one. They ask for no password: keep it private.",
+        new("Cluster:Address", "Where other hosts reach this one. Hosts don’t authenticate each other, so use a private network.",
             "10.0.0.11", "127.0.0.1") { Form = Form.IpAddress },
         new("Cluster:SiloPort", "The port for traffic between hosts. Hosts on the same machine need different ports.", "11112", "11111")
         { Form = Form.Port },
