@@ -127,6 +127,10 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Shows(chair, "main", "three workshops");
         await Shows(chair, ".guide", "done");
         await Shows(another, ".guide", "step 1 of 7");
+        var label = Assertions.Expect(chair.Page.GetByText("Everything else is made up."));
+        await label.ToBeHiddenAsync();
+        await chair.Page.EmulateMediaAsync(new() { Media = Media.Print });
+        await label.ToBeVisibleAsync();
         await another.Leave();
         await chair.Leave();
 
