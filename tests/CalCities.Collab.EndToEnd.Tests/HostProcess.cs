@@ -102,6 +102,14 @@ public sealed class HostProcess : IAsyncDisposable
         await Ready(process);
     }
 
+    /// <summary>Starts it, and gives the test's next steps their full time. A start has its own limit, and doesn't use theirs.</summary>
+    public async Task StartAndRenew(CancellationTokenSource limit, TimeSpan time)
+    {
+        limit.CancelAfter(Timeout.InfiniteTimeSpan);
+        await Start();
+        limit.CancelAfter(time);
+    }
+
     /// <summary>Waits for words that the host prints while it starts, for as long as a start may take.</summary>
     public Task Prints(string words) =>
         Polling.Until($"the host prints “{words}”", () => Task.FromResult(Output.Contains(words, StringComparison.Ordinal)), StartSlowness);

@@ -25,11 +25,10 @@ public abstract class BallotKillTests(string database)
     public async Task Every_acknowledged_ballot_counts_once_after_kills_while_four_hundred_and_eighty_electors_vote()
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(Limit);
         await using var hub = await HubDatabase.On(database);
         await using var host = HostProcess.Prepared(hub, "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000");
         var (room, electors) = await Assemble(hub, host.Address);
-        await host.Start();
+        await host.StartAndRenew(limit, Limit);
         var chance = new Random(480);
 
         for (var round = 1; round <= Rounds; round++)
@@ -48,7 +47,7 @@ public abstract class BallotKillTests(string database)
             Tell($"{database}, round {round}: {electors.Count(elector => !elector.IsWaiting)} ballots acknowledged {(round < Rounds ? "before the kill" : $"within {Stopwatch.GetElapsedTime(since).TotalMilliseconds:0} ms")}.");
             if (round < Rounds)
             {
-                await host.Start();
+                await host.StartAndRenew(limit, Limit);
                 // What was under way is asked for again with the same id.
                 await All(electors.Where(elector => elector.IsWaiting), elector => elector.Settle(limit.Token));
             }

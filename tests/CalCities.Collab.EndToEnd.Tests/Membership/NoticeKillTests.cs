@@ -34,7 +34,6 @@ public abstract class NoticeKillTests(string database)
     public async Task Each_notice_and_each_mail_is_there_once_after_kills_while_they_are_written_and_sent()
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(Limit);
         await using var hub = await HubDatabase.On(database);
         await using var host = HostProcess.Prepared(hub, "--Mail:PickupFolder=mails", "--Mail:From=hub@league.example",
             "--Mail:Links=https://hub.example", "--Mail:MentionWaitSeconds=0", "--Limits:WritingPerMinute=1000000");
@@ -43,7 +42,7 @@ public abstract class NoticeKillTests(string database)
 
         foreach (var share in Effort.Of<double[]>(gate: [0.3], full: [0.01, 0.5]))
         {
-            await host.Start();
+            await host.StartAndRenew(limit, Limit);
             var saying = Say(chair, limit.Token);
             await Until(async () => (await Told()).Length >= share * Each.Length);
             await host.Kill();
@@ -53,14 +52,14 @@ public abstract class NoticeKillTests(string database)
 
         foreach (var share in Effort.Of<double[]>(gate: [0.3], full: [0.1, 0.5]))
         {
-            await host.Start();
+            await host.StartAndRenew(limit, Limit);
             Assert.True(await Say(chair, limit.Token));
             await Until(() => Task.FromResult(Mailed().Count() >= share * Each.Length));
             await host.Kill();
             Tell($"{database}: killed when {Mailed().Count()} of {Each.Length} posts were mailed.");
         }
 
-        await host.Start();
+        await host.StartAndRenew(limit, Limit);
         await Until(() => Task.FromResult(Mailed().Count() >= Each.Length));
 
         Assert.Equal(Each, await Told());

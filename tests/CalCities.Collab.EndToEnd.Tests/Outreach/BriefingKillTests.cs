@@ -15,6 +15,7 @@ namespace CalCities.Collab;
 /// <summary>Half as many people again as there are places register at once, and the host dies in the middle.</summary>
 public sealed class BriefingKillTests
 {
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
     private static readonly BriefingId Packaging = new("packaging");
     private static readonly int Places = Effort.Of(gate: 60, full: 1_000), People = Places * 3 / 2;
 
@@ -22,19 +23,19 @@ public sealed class BriefingKillTests
     [MemberData(nameof(HubDatabase.KindsForKills), MemberType = typeof(HubDatabase))]
     public async Task The_first_to_come_get_the_places_and_everyone_is_told_once(string database)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        using var limit = new CancellationTokenSource();
         await using var hub = await HubDatabase.On(database);
         await using var host = HostProcess.Prepared(
             hub, "--Mail:PickupFolder=mails", "--Mail:From=hub@league.example", "--Mail:Links=https://hub.example");
         var mails = Directory.CreateDirectory(Path.Combine(host.Folder, "mails"));
         var unanswered = new ConcurrentDictionary<string, string>(await Announce(hub));
 
-        await host.Start();
+        await host.StartAndRenew(limit, Limit);
         var rush = Rush();
         await Until(() => unanswered.Count < People * 2 / 3 || rush.IsCompleted);
         await host.Kill();
         await rush;
-        await host.Start();
+        await host.StartAndRenew(limit, Limit);
         await Rush();
 
         Assert.Empty(unanswered);
