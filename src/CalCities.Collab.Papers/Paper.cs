@@ -13,6 +13,9 @@ public sealed record Paper(string Title, ImmutableArray<PaperPart> Parts)
 
     /// <summary>Stands on top of the first page, in place of the title.</summary>
     public PaperPicture? Letterhead { get; init; }
+
+    /// <summary>Replaces the title at the bottom of each page. A Word file with one always has page numbers.</summary>
+    public string? Footer { get; init; }
 }
 
 /// <summary>A JPEG picture, with its size in pixels.</summary>

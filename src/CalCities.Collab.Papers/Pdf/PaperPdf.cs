@@ -79,7 +79,8 @@ public sealed class PaperPdf
         var chapters = from part in paper.Parts.Index()
                        where layout.pages.Count > 1 && part.Item is PaperPart.Heading { Level: 1 }
                        select new PdfBookmark(Printable.Of(((PaperPart.Heading)part.Item).Text), layout.places[(part.Index, 0)], []);
-        var numbered = layout.Pages.Select((page, index) => page.WithFoot(title, index + 1, layout.pages.Count, type));
+        var footer = Printable.Of(paper.Footer ?? paper.Title);
+        var numbered = layout.Pages.Select((page, index) => page.WithFoot(footer, index + 1, layout.pages.Count, type));
         return PdfFile.Write(title, [.. numbered], [.. chapters], type);
     }
 

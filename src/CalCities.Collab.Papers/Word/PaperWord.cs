@@ -29,8 +29,8 @@ public static class PaperWord
                 ? WordPicture.Of(main, picture, paper.Title, across / 20f)
                 : Styled("Title", paper.Title);
             var section = new SectionProperties(new PageSize { Width = PageWidth, Height = Inch * 11 }, Margins(margin));
-            if (hasPageNumbers)
-                section.PrependChild(NumberedPages(main, paper.Title));
+            if (hasPageNumbers || paper.Footer is not null)
+                section.PrependChild(NumberedPages(main, paper.Footer ?? paper.Title));
             var parts = paper.Parts.SelectMany(part => Of(part, paper.IsDense ? "60" : Apart, across));
             main.Document = new Document(new Body([head, .. parts, section]));
         }

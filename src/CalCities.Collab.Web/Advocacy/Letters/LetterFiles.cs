@@ -24,7 +24,8 @@ public static class LetterFiles
     public static void MapLetters(this WebApplication app)
     {
         Map("letter.pdf", "application/pdf", (paper, press) => press.Print(paper));
-        Map("letter.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", (paper, _) => PaperWord.Of(paper));
+        Map("letter.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+            (paper, press) => press.WriteWord(paper, hasPageNumbers: false));
         app.MapLetterheads();
 
         void Map(string file, string type, Func<Paper, PaperPress, byte[]> bytes) =>

@@ -17,16 +17,16 @@ internal static class ResolutionPacket
 
     public static void MapConferences(this WebApplication app)
     {
-        Map("pdf", "application/pdf", (paper, http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper));
-        Map("docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
+        Map("pdf", "application/pdf", (paper, press) => press.Print(paper));
+        Map("docx", Word, (paper, press) => press.WriteWord(paper));
 
-        void Map(string ending, string type, Func<Paper, HttpContext, byte[]> make) => app.MapGet(
+        void Map(string ending, string type, Func<Paper, PaperPress, byte[]> make) => app.MapGet(
             $"/resolutions/{{id}}/packet.{ending}",
-            async (HttpContext http, LiveTopics topics, string id) =>
+            async (HttpContext http, LiveTopics topics, PaperPress press, string id) =>
             {
                 if (await topics.Conference(id, viewer: null, http.RequestAborted) is not { } conference)
                     return Results.Text(ConferenceRefusals.NoSuchConference.Sentence, statusCode: StatusCodes.Status404NotFound);
-                return Results.File(Files.Get(conference, ending, _ => make(Of(conference), http)), type, $"resolutions-packet.{ending}");
+                return Results.File(Files.Get(conference, ending, _ => make(Of(conference), press)), type, $"resolutions-packet.{ending}");
             }).AllowAnonymous();
     }
 

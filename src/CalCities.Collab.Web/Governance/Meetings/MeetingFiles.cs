@@ -14,11 +14,11 @@ public static class MeetingFiles
     public static void MapMeetings(this WebApplication app)
     {
         Map("votes", "csv", "text/csv; charset=utf-8", (view, _) => Task.FromResult(VotesFile.Of(view)));
-        Map("minutes", "docx", Word, async (view, http) => PaperWord.Of(await MinutesOf(view, http), hasPageNumbers: true));
-        Map("minutes", "pdf", Pdf, async (view, http) => Print(await MinutesOf(view, http), http));
-        Map("log", "docx", Word, async (view, http) => PaperWord.Of(await LogOf(view, http), hasPageNumbers: true));
-        Map("log", "pdf", Pdf, async (view, http) => Print(await LogOf(view, http), http));
-        Map("results", "pdf", Pdf, async (view, http) => Print(ResultPaper.Of(view, await LedgerOf(http)), http));
+        Map("minutes", "docx", Word, async (view, http) => Press(http).WriteWord(await MinutesOf(view, http)));
+        Map("minutes", "pdf", Pdf, async (view, http) => Press(http).Print(await MinutesOf(view, http)));
+        Map("log", "docx", Word, async (view, http) => Press(http).WriteWord(await LogOf(view, http)));
+        Map("log", "pdf", Pdf, async (view, http) => Press(http).Print(await LogOf(view, http)));
+        Map("results", "pdf", Pdf, async (view, http) => Press(http).Print(ResultPaper.Of(view, await LedgerOf(http))));
 
         void Map(string name, string ending, string type, Func<MeetingView, HttpContext, Task<byte[]>> file) => app.MapGet(
             $"/meetings/{{id}}/{name}.{ending}",
@@ -48,7 +48,7 @@ public static class MeetingFiles
     internal static Task<IReadOnlyDictionary<string, string>> NamesOf(MeetingView view, HttpContext http) =>
         MinutesPaper.NamesOf(view, http.RequestServices.GetRequiredService<LiveTopics>(), http.RequestAborted);
 
-    private static byte[] Print(Paper paper, HttpContext http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper);
+    private static PaperPress Press(HttpContext http) => http.RequestServices.GetRequiredService<PaperPress>();
 
     /// <summary>A meeting as who asks may see it now; null when there is none that they may see.</summary>
     internal static async Task<MeetingView?> Look(LiveTopics topics, HttpContext http, string id)

@@ -12,7 +12,7 @@ internal static class ReportFiles
 
     public static void MapCouncilReports(this WebApplication app)
     {
-        Map(".docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
+        Map(".docx", Word, (paper, press) => press.WriteWord(paper));
         Map(".pdf", "application/pdf", (paper, press) => press.Print(paper));
 
         void Map(string ending, string type, Func<Paper, PaperPress, byte[]> write) => app.MapGet(

@@ -5,11 +5,8 @@ using CalCities.Collab.Briefings;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using SkiaSharp;
 
 namespace CalCities.Collab.Papers;
@@ -18,9 +15,6 @@ namespace CalCities.Collab.Papers;
 [Long]
 public sealed class VeraPdfTests(ApiHub hub) : IClassFixture<ApiHub>
 {
-    /// <summary>A filing is served as it was uploaded.</summary>
-    private const string Upload = "/fppc/{number}.pdf";
-
     private readonly string validator = Needs.Program("veraPDF (verapdf on conda-forge), or micromamba for ./test.sh --long", "verapdf");
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -31,14 +25,10 @@ public sealed class VeraPdfTests(ApiHub hub) : IClassFixture<ApiHub>
         const string Packet = "/meetings/eq-later/packet";
         var meeting = new MeetingId("eq-later");
         await EarnCertificate();
-        using HttpClient chair = await hub.BrowserOf("eq-chair"), clerk = await hub.BrowserOf("clerk");
+        using var chair = await hub.BrowserOf("eq-chair");
         var files = new Dictionary<string, byte[]>(StringComparer.Ordinal) { ["unusual.pdf"] = Unusual() };
-        var routes = hub.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>();
-        foreach (var route in routes.Select(one => one.RoutePattern.RawText!).Where(one => Path.GetExtension(one) == ".pdf"))
-        {
-            if (route != Upload)
-                files[AddressOf(route)[1..].Split('?')[0].Replace('/', '-')] = await Download(AddressOf(route));
-        }
+        foreach (var address in DemoDownloads.Addresses(hub, ".pdf"))
+            files[address[1..].Split('?')[0].Replace('/', '-')] = await DemoDownloads.Get(hub, address);
 
         // The first file is on two items, and another is itself a packet.
         var groups = files.Values.Chunk(5).Append([files["unusual.pdf"]]).ToList();
@@ -49,35 +39,17 @@ public sealed class VeraPdfTests(ApiHub hub) : IClassFixture<ApiHub>
                 await Attach(file, item: index + 2);
         }
 
-        files["packet-of-all.pdf"] = await Download($"{Packet}.pdf");
+        files["packet-of-all.pdf"] = await DemoDownloads.Get(hub, $"{Packet}.pdf");
         Assert.Equal(groups.Sum(group => group.Length), (await PdfTags.Of(files["packet-of-all.pdf"])).Count(tag => tag == "Part"));
         await Attach(SomePdfs.Saying("Typed elsewhere"), item: 1);
-        files["mixed.pdf"] = await Download($"{Packet}.pdf");
+        files["mixed.pdf"] = await DemoDownloads.Get(hub, $"{Packet}.pdf");
 
         // It makes no claim (5), and the upload's font is not embedded (7.21.4.1).
         Assert.Equal("mixed.pdf 5, mixed.pdf 7.21.4.1", await BrokenClauses(files));
 
         async Task Attach(byte[] file, int item) => Assert.Empty(
             (await chair.Press(await chair.Read(Packet), "Upload", ("item", item), ("file", file), ("readers", "Members"))).Errors());
-
-        async Task<byte[]> Download(string address)
-        {
-            using var answer = await (address.Contains("rt-last", StringComparison.Ordinal) ? clerk : chair).Open(address);
-            Assert.True(answer.IsSuccessStatusCode, $"{address}: {answer.StatusCode}");
-            return await answer.Content.ReadAsByteArrayAsync(Cancel);
-        }
     }
-
-    private static string AddressOf(string route) => route.Split('/') switch
-    {
-        [_, "letters", ..] => "/letters/202520260AB306/antioch/1/letter.pdf",
-        [_, "hearings", ..] => $"{route}?bills=league",
-        [_, "bills", ..] => $"{route}?list=city-priorities",
-        [_, "resolutions", _, var file] => $"/resolutions/annual/{file}",
-        [_, "legislators", _, var file] => $"/legislators/4/{file}",
-        [_, "briefings", _, var file] => $"/briefings/rental-tax/{file}",
-        _ => route.Replace("{id}", "rt-last", StringComparison.Ordinal),
-    };
 
     /// <summary>What the demonstration lacks: a letterhead, headings out of order, a long redline, and letters that no font has.</summary>
     private static byte[] Unusual()

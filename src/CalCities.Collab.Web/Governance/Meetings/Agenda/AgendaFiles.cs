@@ -37,9 +37,13 @@ public static class AgendaFiles
         return File(http, AgendaPaper.Draft(plan, letterhead), $"draft-agenda-{view.Meeting}", ending);
     }
 
-    private static IResult File(HttpContext http, Paper paper, string name, string ending) => ending == "pdf"
-        ? Results.File(http.RequestServices.GetRequiredService<PaperPress>().Print(paper), "application/pdf", $"{name}.pdf")
-        : Results.File(PaperWord.Of(paper, hasPageNumbers: true), Word, $"{name}.docx");
+    private static IResult File(HttpContext http, Paper paper, string name, string ending)
+    {
+        var press = http.RequestServices.GetRequiredService<PaperPress>();
+        return ending == "pdf"
+            ? Results.File(press.Print(paper), "application/pdf", $"{name}.pdf")
+            : Results.File(press.WriteWord(paper), Word, $"{name}.docx");
+    }
 
     private static IResult NotFound(string sentence) => Results.Text(sentence, statusCode: StatusCodes.Status404NotFound);
 }

@@ -36,7 +36,7 @@ internal static class PacketEndpoints
         else
             return Results.Text(NoPacket, statusCode: StatusCodes.Status404NotFound);
 
-        if (await press.Print(packet, papers.Fonts, cancel) is not { } pdf)
+        if (await press.Print(packet with { Foot = papers.Labeled(packet.Foot) }, papers.Fonts, cancel) is not { } pdf)
             return Results.Text(Busy, statusCode: StatusCodes.Status503ServiceUnavailable);
         return Results.File(pdf, "application/pdf", $"packet-{meeting}{(packet.IsPublic ? "" : "-members")}.pdf");
     }

@@ -16,7 +16,7 @@ internal static class WeekPaper
 
     public static void MapWeekOfHearings(this WebApplication app)
     {
-        Map(".docx", FileFormat.Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
+        Map(".docx", FileFormat.Word, (paper, press) => press.WriteWord(paper));
         Map(".pdf", FileFormat.Pdf, (paper, press) => press.Print(paper));
 
         void Map(string ending, FileFormat format, Func<Paper, PaperPress, byte[]> write) => app.MapGet($"/hearings/week{ending}",
