@@ -2,7 +2,7 @@
 # ./package.sh [linux-x64] [linux-arm64] [tool]
 #
 # Builds into artifacts/packages, all three where none is named:
-#   linux-x64, linux-arm64   a folder that runs without .NET, and a Debian package of it (where dpkg-deb is installed)
+#   linux-x64, linux-arm64   a folder that runs without .NET, and a Debian package of it (on Linux, where dpkg-deb is installed)
 #   tool                     a .NET tool for Linux, macOS and Windows
 # The version is 1.0.<number of commits>, so a later commit's package is an upgrade; VERSION sets another.
 set -euo pipefail
@@ -25,7 +25,7 @@ folder() {   # folder RUNTIME
 }
 
 debian() {   # debian RUNTIME ARCHITECTURE
-  command -v dpkg-deb >/dev/null || { echo "No Debian package: dpkg-deb is not installed."; return; }
+  [ "$(uname)" = Linux ] && command -v dpkg-deb >/dev/null || { echo 'No Debian package: that needs Linux and dpkg-deb.'; return; }
   local root=$PWD/artifacts/build/debian-$2 from=packaging/debian
   rm -rf "$root"
   mkdir -p "$root"/{DEBIAN,usr/lib,usr/share/doc/collab}
@@ -57,6 +57,7 @@ tool() {
 for asked in "$@"; do
   [[ $asked =~ ^(linux-x64|linux-arm64|tool)$ ]] || { echo 'Use: ./package.sh [linux-x64] [linux-arm64] [tool]' >&2; exit 2; }
 done
+dotnet msbuild src/CalCities.Collab.Web -nologo -v:q -t:RefuseOldRuntime   # now, and not after minutes of building
 for asked in "$@"; do
   case $asked in
     linux-x64) folder linux-x64; debian linux-x64 amd64 ;;

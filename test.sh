@@ -17,6 +17,7 @@
 # Only the .NET SDK is required. Other programs are installed where that takes no password; otherwise their tests are skipped.
 # The last line is "N passed, N failed" (", N skipped" may follow). Reports and logs are in artifacts/tests.
 set -o pipefail
+# This script and those that it loads must run under bash 3.2, which is the version that macOS has.
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit 2
 
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' test.sh >&2; exit 2; }
@@ -131,12 +132,12 @@ filter() {
 start() {
   local name=CalCities.Collab.$1.Tests script=$scratch/$1.sh
   [[ " ${chosen[*]} " == *" $1 "* ]] || return 0
-  local -
   set -f   # the filter's stars are the runner's
   # A script, because Coverlet has to start the runner itself.
   printf '%q ' exec env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" "${limit[@]}" \
     dotnet "$PWD/tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -noAutoReporters -reporter verbose \
     -result-xml "$reports/$1.xml" -maxThreads 3 -longRunning 300 -preEnumerateTheories $(filter "$1") "${arguments[@]}" >"$script"
+  set +f
   printf '</dev/null >%q 2>&1\n' "$reports/$1.log" >>"$script"
   : >"$reports/$1.log"
   if $coverage; then

@@ -44,6 +44,30 @@ jobs:
           name: test-logs
           path: artifacts/tests
 
+  everyday:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { system: ubuntu-24.04, test: ./test.sh --quick }
+          - { system: macos-15, test: /bin/bash test.sh }   # the system's own bash, which is 3.2
+          - { system: windows-2025, test: dotnet test }
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5.0.0
+        with:
+          global-json-file: global.json
+      - uses: microsoft/setup-msbuild@v2.0.0
+        if: runner.os == 'Windows'
+      - name: Load the projects with Visual Studio's MSBuild
+        if: runner.os == 'Windows'
+        run: msbuild CalCities.Collab.sln -nologo -t:Restore
+      - run: ${{ matrix.test }}
+
   audit:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

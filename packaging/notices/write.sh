@@ -3,18 +3,20 @@
 # The libraries are those of its deps.json. Each one's terms come from its NuGet package.
 # It fails on a library whose license is neither a file in its package nor one of those in "licenses".
 set -euo pipefail
+export LC_ALL=C   # on macOS, tr and sed stop at a byte that is not UTF-8
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 web=$here/../../src/CalCities.Collab.Web
 packages=$(dotnet nuget locals global-packages --list | sed 's/^[^:]*: //')
 
 # Many packages bring the same text. It is printed once, under all their names.
-declare -A owners
-texts=()
+# The index is a text's size and checksum, since the bash of macOS has no associative arrays.
+owners=() texts=()
 add() {   # add NAME FILE
-  local sum
-  sum=$(sha256sum <"$2" | cut -c1-64)
-  [ -n "${owners[$sum]:-}" ] || texts+=("$sum $2")
-  owners[$sum]+=${owners[$sum]:+, }$1
+  local checksum size key
+  read -r checksum size < <(cksum <"$2")
+  key=$((size << 32 | checksum))
+  [ -n "${owners[key]:-}" ] || texts+=("$key $2")
+  owners[key]=${owners[key]:+${owners[key]}, }$1
 }
 
 field() {   # field ELEMENT NUSPEC
@@ -22,8 +24,10 @@ field() {   # field ELEMENT NUSPEC
 }
 
 library() {   # library NAME/VERSION
-  local name=${1%/*} folder=${packages%/}/${1,,} license holder file
-  local spec=$folder/${name,,}.nuspec
+  local name=${1%/*} id license holder file
+  id=$(tr '[:upper:]' '[:lower:]' <<<"$1")
+  local folder=${packages%/}/$id
+  local spec=$folder/${id%/*}.nuspec
   license=$(field license "$spec")
   license=${license##* OR }
   holder=$(field copyright "$spec")

@@ -20,6 +20,11 @@ public static class Needs
         return Server!;
     }
 
+    /// <summary>Linux or macOS. Mark the test [UnsupportedOSPlatform] too if the analyzer asks, but xUnit doesn't read that.</summary>
+    public static void Unix(string feature) => Assert.SkipWhen(OperatingSystem.IsWindows(), $"Windows has no {feature}.");
+
+    public static void Linux(string reason) => Assert.SkipUnless(OperatingSystem.IsLinux(), reason);
+
     public static void Root(string program) => Assert.SkipUnless(Environment.IsPrivilegedProcess, $"Run as root to test with {program}.");
 
     /// <summary>A Debug build has no Brotli files and no descriptions in the API's reference.</summary>

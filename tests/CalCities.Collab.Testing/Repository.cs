@@ -19,12 +19,12 @@ public static class Repository
         return Path.Exists(full) ? full : null;
     }
 
-    /// <summary>The source files below a folder, with their paths from the solution's folder.</summary>
+    /// <summary>The source files below a folder, with their paths from the solution's folder, written with "/" on every system.</summary>
     public static IEnumerable<(string Path, string Text)> Sources(string folder, params string[] endings) =>
         from path in Directory.EnumerateFiles(Path.Combine(Root, folder), "*", SearchOption.AllDirectories)
-        let relative = Path.GetRelativePath(Root, path)
+        let relative = Path.GetRelativePath(Root, path).Replace(Path.DirectorySeparatorChar, '/')
         where endings.Contains(Path.GetExtension(path), StringComparer.Ordinal)
-              && !relative.Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"], StringComparer.Ordinal).Any()
+              && !relative.Split('/').Intersect(["bin", "obj"], StringComparer.Ordinal).Any()
         select (relative, File.ReadAllText(path));
 
     /// <summary>The files of this name in the releases' folders.</summary>

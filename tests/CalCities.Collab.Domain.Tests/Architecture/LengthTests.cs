@@ -47,7 +47,7 @@ public sealed class LengthTests
         let lines = file.Text.TrimEnd('\n').Split('\n')
         let excess = new Excess(Math.Max(0, lines.Length - MaxLines), lines.Count(line => line.Length > MaxColumns))
         where excess != None
-        select (file.Path.Replace('\\', '/'), excess)).ToDictionary();
+        select (file.Path, excess)).ToDictionary();
 
     private static Dictionary<string, Excess> Listed() => File.ReadLines(List).Select(line => line.Split('\t')).ToDictionary(
         row => row[0], row => new Excess(int.Parse(row[1], CultureInfo.InvariantCulture), int.Parse(row[2], CultureInfo.InvariantCulture)));

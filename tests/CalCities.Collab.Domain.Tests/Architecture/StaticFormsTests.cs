@@ -45,7 +45,7 @@ public sealed partial class StaticFormsTests
         var uses = from file in Repository.Sources(Web, ".cs", ".razor")
                    let count = pattern.Count(file.Text)
                    where count > 0
-                   select FormattableString.Invariant($"{string.Join('/', file.Path.Split('/', '\\')[3..])} {count}");
+                   select FormattableString.Invariant($"{string.Join('/', file.Path.Split('/')[3..])} {count}");
         return [.. uses.Order(StringComparer.Ordinal)];
     }
 

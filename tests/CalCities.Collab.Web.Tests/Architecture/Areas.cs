@@ -20,7 +20,7 @@ internal static partial class Areas
 {
     private static readonly ILookup<(string Project, string Type), Area> Declared = (
         from file in Repository.Sources("src", ".cs", ".razor")
-        let path = file.Path.Split(Path.DirectorySeparatorChar)
+        let path = file.Path.Split('/')
         where path[1] != "CalCities.Collab.Papers"
         let area = path.Length == 3 ? Area.App : Enum.Parse<Area>(path[2])
         let space = Namespace().Match(file.Text) is { Success: true } named

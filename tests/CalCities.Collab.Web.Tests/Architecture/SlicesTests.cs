@@ -35,7 +35,7 @@ public sealed class SlicesTests
     public void A_slice_has_one_folder_in_each_project() =>
         Assert.Equal(InTwoAreas,
             (from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js")
-             let path = file.Path.Split(Path.DirectorySeparatorChar)
+             let path = file.Path.Split('/')
              where path.Length > 4 && Enum.IsDefined(typeof(Area), path[2])
              group Enum.Parse<Area>(path[2]) by $"{path[1].Split('.')[^1]}/{path[3]}" into slice
              let areas = slice.Distinct().Order().ToList()

@@ -331,6 +331,7 @@ public sealed class ExtractReaderTests : IDisposable
 
     private static void Link(string path)
     {
+        Needs.Unix("symbolic links for ordinary users");
         File.Move(Table(path, "BILL_TBL"), Path.Combine(path, "elsewhere"));
         File.CreateSymbolicLink(Table(path, "BILL_TBL"), Path.Combine(path, "elsewhere"));
     }

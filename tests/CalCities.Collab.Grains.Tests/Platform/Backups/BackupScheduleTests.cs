@@ -182,6 +182,7 @@ public sealed class BackupScheduleTests : IDisposable
     [InlineData("PostgreSQL")]
     public async Task A_copy_waits_for_the_first_account_and_one_that_fails_says_why_and_is_made_once_after_a_pause(string kind)
     {
+        Needs.Unix("shell scripts");
         await using var database = await KeptDatabase.New(kind);
         await using var hub = await TestHub.Start(database.ConnectionString);
         var (program, elsewhere) = (Path.Combine(folder, "copy"), Path.Combine(folder, "elsewhere"));

@@ -277,9 +277,9 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     [Fact, UnsupportedOSPlatform("windows")]
     public async Task An_archive_is_its_owners_alone_and_takes_no_other_files_place()
     {
+        Needs.Unix("Unix file modes");
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(stopped.Archive));
         var before = await File.ReadAllBytesAsync(stopped.Archive, Ending);
-
         var refused = await Assert.ThrowsAsync<ArchiveException>(() => stopped.Database.Keeper.BackUp(stopped.Archive, Ending));
 
         Assert.StartsWith($"There is a file {stopped.Archive} already", refused.Message, StringComparison.Ordinal);

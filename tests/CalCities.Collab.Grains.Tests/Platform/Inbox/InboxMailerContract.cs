@@ -142,7 +142,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
     [Fact]
     public async Task In_quiet_hours_nothing_goes_and_afterwards_what_waited()
     {
-        var hour = TimeZoneInfo.ConvertTime(clock.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("America/Los_Angeles")).Hour;
+        var hour = California.Local(clock.GetUtcNow()).Hour;
         await Choose(MailChoices.Usual with { QuietFrom = hour, QuietUntil = (hour + 2) % 24 });
         await Mention("one");
         await QueueDue();

@@ -8,7 +8,7 @@ public sealed class PortsTests
     [Fact]
     public void A_reserved_port_is_not_handed_out_again_and_can_be_listened_on()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems hand out ports by other rules.");
+        Needs.Linux("Other systems hand out ports by other rules.");
         var ports = Enumerable.Range(0, 300).Select(_ => Ports.Reserve()).ToList();
 
         Assert.Distinct(ports);

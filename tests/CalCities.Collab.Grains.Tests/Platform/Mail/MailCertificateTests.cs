@@ -40,7 +40,9 @@ public sealed class MailCertificateTests : IDisposable
         if (flaw is "revoked" or "list is away")
             request.CertificateExtensions.Add(CertificateRevocationListBuilder.BuildCrlDistributionPointExtension(lists.Urls));
         using var issued = request.Create(authority, Now.AddDays(-2), Now.AddDays(flaw == "expired" ? -1 : 1), Serial);
-        using var certificate = issued.CopyWithPrivateKey(serverKey);
+        using var inMemory = issued.CopyWithPrivateKey(serverKey);
+        // Windows can't serve TLS with a key that is only in memory. Loading it stores the key until the certificate is disposed.
+        using var certificate = X509CertificateLoader.LoadPkcs12(inMemory.Export(X509ContentType.Pkcs12), password: null);
         using var client = new PatientSmtpClient(TestClock.Machine);
         var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, ExtraStore = { authority } };
         if (flaw != "unknown authority")

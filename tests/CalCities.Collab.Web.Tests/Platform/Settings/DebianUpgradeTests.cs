@@ -5,7 +5,13 @@ namespace CalCities.Collab.Settings;
 [Quick]
 public sealed class DebianUpgradeTests : IDisposable
 {
-    private readonly DirectoryInfo run = Directory.CreateTempSubdirectory("collab-run-");
+    private readonly DirectoryInfo run;
+
+    public DebianUpgradeTests()
+    {
+        Needs.Linux("The package is for Linux.");
+        run = Directory.CreateTempSubdirectory("collab-run-");
+    }
 
     public void Dispose() => run.Delete(recursive: true);
 

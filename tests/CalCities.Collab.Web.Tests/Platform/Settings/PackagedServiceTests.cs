@@ -12,7 +12,7 @@ public sealed class PackagedServiceTests : IDisposable
 
     public PackagedServiceTests()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "The package is for Linux.");
+        Needs.Linux("The package is for Linux.");
         open = Directory.CreateDirectory($"/dev/shm/collab-open-{Guid.NewGuid():N}");
     }
 

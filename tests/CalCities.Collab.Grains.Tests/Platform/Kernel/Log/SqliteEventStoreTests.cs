@@ -37,6 +37,7 @@ public sealed class SqliteEventStoreTests : EventStoreContract
     [Fact, UnsupportedOSPlatform("windows")]
     public async Task Nobody_but_the_owner_can_read_any_file_of_the_database()
     {
+        Needs.Unix("Unix file modes");
         await Store.Append([new(Thread, 0, [Event("a")])], Ending);
 
         Assert.Equal(OwnerOnly | UnixFileMode.UserExecute, File.GetUnixFileMode(Path.GetDirectoryName(HubFile)!));
