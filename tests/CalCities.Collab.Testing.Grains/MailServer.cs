@@ -45,6 +45,9 @@ public sealed class MailServer : IAsyncDisposable
     /// <summary>The addresses that were offered, refused ones too.</summary>
     public ConcurrentQueue<string> Offered { get; } = new();
 
+    /// <summary>The name with which the last client greeted it.</summary>
+    public string? Greeting { get; private set; }
+
     /// <summary>The hub's settings for it.</summary>
     public (string Key, string Value)[] Settings =>
         [("Mail:Host", "127.0.0.1"), ("Mail:Port", $"{Port}"), ("Mail:UseTls", "false"), ("Mail:From", "CalCities Collab <hub@league.example>")];
@@ -111,6 +114,8 @@ public sealed class MailServer : IAsyncDisposable
             List<string> to = [];
             while (await reader.ReadLineAsync(end.Token) is { } line)
             {
+                if (line.Split(' ') is ["EHLO" or "HELO", var name])
+                    Greeting = name;
                 var answer = line.ToUpperInvariant() switch
                 {
                     ['E', ..] when WantsEncryption => "250-mail.example\r\n250 STARTTLS",

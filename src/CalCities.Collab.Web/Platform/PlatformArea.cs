@@ -10,6 +10,7 @@ internal static class PlatformArea
     public static void AddPlatform(this WebApplicationBuilder builder)
     {
         builder.AddMail();   // the outbox and its sender
+        builder.Services.PostConfigure<MailSettings>(mail => MailLinks.WithHubAddress(mail, builder.Configuration));
         builder.AddLive();   // the views that pages and requests share
         builder.Services.AddSingleton<PaperPress>();
     }

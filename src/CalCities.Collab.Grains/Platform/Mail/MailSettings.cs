@@ -31,6 +31,9 @@ public sealed class MailSettings
     /// <summary>The most emails that are offered in any minute; null goes by <see cref="Host"/>.</summary>
     public int? PerMinute { get; set; }
 
+    /// <summary>The address that members open, whose name greets the mail server. The program sets it from other settings.</summary>
+    public Uri? HubAddress { get; set; }
+
     /// <summary>Where replies arrive.</summary>
     public MailboxSettings Inbox { get; set; } = new();
 

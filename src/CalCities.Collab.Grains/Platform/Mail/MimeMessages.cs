@@ -5,6 +5,9 @@ namespace CalCities.Collab.Mail;
 /// <summary>A mail as it travels: in seven bits, which every server on its way takes.</summary>
 internal static class MimeMessages
 {
+    /// <summary>Repeats the id in Message-ID, which Amazon SES replaces and Microsoft 365 may. A bounce returns it.</summary>
+    public const string IdHeader = "X-Collab-Id";
+
     /// <exception cref="ParseException">An address is none.</exception>
     public static MimeMessage Of(MailSettings mail, string id, WrittenMail written)
     {
@@ -14,6 +17,7 @@ internal static class MimeMessages
         message.To.Add(MailboxAddress.Parse(written.To));
         if (written.ReplyTo is { } replies)
             message.ReplyTo.Add(new MailboxAddress(written.Conversation?.ListName, replies));
+        message.Headers.Add(IdHeader, id);
         // Out-of-office replies and reactions help nobody. Exchange goes by its own two headers.
         message.Headers.Add("Auto-Submitted", "auto-generated");
         message.Headers.Add("X-Auto-Response-Suppress", "OOF, AutoReply");

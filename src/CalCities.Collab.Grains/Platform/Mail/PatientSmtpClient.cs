@@ -70,6 +70,9 @@ internal sealed class PatientSmtpClient : SmtpClient
     {
         var where = FormattableString.Invariant($"{mail.Host}:{mail.Port}");
         var encryption = mail.Port == EncryptedPort ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls;
+        // The default is the machine's own name, such as a container's id, which strict servers refuse.
+        if (mail.HubAddress is { HostNameType: UriHostNameType.Dns, IsLoopback: false } hub)
+            LocalDomain = hub.IdnHost;
         try
         {
             await ConnectAsync(mail.Host, mail.Port, mail.UseTls ? encryption : SecureSocketOptions.None, cancel);

@@ -16,7 +16,7 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
     /// <summary>Sign-on providers forgive five minutes; a time server keeps clocks within milliseconds.</summary>
     private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(30);
 
-    private MailSettings Mail => settings.GetSection("Mail").Get<MailSettings>() ?? new();
+    private MailSettings Mail => MailLinks.WithHubAddress(settings.GetSection("Mail").Get<MailSettings>() ?? new(), settings);
 
     /// <summary>What is set, in the order of the manual.</summary>
     public IEnumerable<(string Name, string Value)> Given =>

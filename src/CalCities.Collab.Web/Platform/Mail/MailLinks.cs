@@ -21,6 +21,13 @@ internal sealed class MailLinks(IConfiguration settings, IServer server)
     public string Sentence =>
         Origin is { } origin ? $"Links in notices and digests begin with {origin} (Hub:Address changes that)." : Missing;
 
+    /// <summary>Tells the mail settings the hub's address, as far as it is known before the hub listens.</summary>
+    public static MailSettings WithHubAddress(MailSettings mail, IConfiguration settings)
+    {
+        mail.HubAddress = Uri.TryCreate(From(settings, [Addresses.Default]), UriKind.Absolute, out var address) ? address : null;
+        return mail;
+    }
+
     /// <summary>Mail:Links; Hub:Address; the first public name in AllowedHosts; for a local hub, where it listens.</summary>
     internal static string? From(IConfiguration settings, IEnumerable<string> listening)
     {

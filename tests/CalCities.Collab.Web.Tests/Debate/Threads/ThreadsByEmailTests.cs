@@ -213,15 +213,17 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Contains(ThreadRefusals.BodyTooLong.Sentence, (await hub.Next(group.Ana)).Text, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task A_bounce_marks_the_address_only_if_it_names_an_email_of_the_hub(bool isOurs)
+    /// <summary>Some servers replace the Message-ID, and older emails of the hub have nothing else.</summary>
+    [Theory, InlineData("Message-ID", true), InlineData("X-Collab-Id", true), InlineData("Subject", false)]
+    public async Task A_bounce_marks_the_address_only_if_it_names_an_email_of_the_hub(string keptHeader, bool isOurs)
     {
         using var bounce = MailProgram.Write("postmaster@city.example", "hub@league.example", "Undeliverable", "It failed.");
         var status = new MessageDeliveryStatus();
         status.StatusGroups.Add(new() { { "Reporting-MTA", "dns; city.example" } });
         status.StatusGroups.Add(new() { { "Action", "failed" }, { "Status", "5.1.1" }, { "Diagnostic-Code", "smtp; 550 No such user" } });
-        var id = isOurs ? toAna.Message.MessageId : "a@b.example";
-        var returned = new MimeKit.TextPart("rfc822-headers") { Text = $"Message-ID: <{id}>\n\n" };
+        var replacedId = keptHeader == "Message-ID" ? "" : "Message-ID: <0100018e@relay.example>\n";
+        var headers = $"{replacedId}{keptHeader}: {toAna.Message.Headers[keptHeader]}\n\n";
+        var returned = new MimeKit.TextPart("rfc822-headers") { Text = headers };
         bounce.Body = new MultipartReport("delivery-status") { bounce.Body!, status, returned };
         // The next email goes only once this one is noted as sent.
         await Say(group.Chair, "second", "@Mayor, Biggs, your view?", group.Ben);

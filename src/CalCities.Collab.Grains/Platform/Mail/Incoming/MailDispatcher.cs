@@ -99,8 +99,9 @@ internal sealed class MailDispatcher(
         if (failed is null)
             return new MailOutcome.Done();
         var why = PlainText.Line(failed["Diagnostic-Code"]?.Split(';', 2)[^1] ?? failed["Status"]);
-        var returned = message.BodyParts.OfType<MessagePart>().Select(part => part.Message?.MessageId).Append(message.InReplyTo);
-        foreach (var id in returned.OfType<string>())
+        var ids = message.BodyParts.OfType<MessagePart>()
+            .SelectMany(returned => new[] { returned.Message?.Headers[MimeMessages.IdHeader], returned.Message?.MessageId });
+        foreach (var id in ids.Append(message.InReplyTo).OfType<string>())
         {
             if (await outbox.MarkBounced(id.Split('@')[0], PlainText.Line(why[..Math.Min(why.Length, MaxWhy)])))
                 return new MailOutcome.Done();
