@@ -74,6 +74,10 @@ internal sealed partial class ExtractReader
         refusedCount++;
         if (refused.Count < MaxReported)
             refused.Add(row);
+        // The Legislature's schema allows a history row without text. It says nothing, so the bill's other rows still count.
+        var isWholeHistoryRow = table == ExtractTable.History && fields.Length == table.Columns.Length;
+        if (isWholeHistoryRow && string.IsNullOrWhiteSpace(table.Find("action", fields)))
+            return;
         // A bill whose rows aren't all here is left as it is known. What can't be told to be a bill's stops none.
         if (table.Find("bill_id", fields) is { } bill)
         {
@@ -164,6 +168,8 @@ internal sealed partial class ExtractReader
 
     private string? TakeAction(ExtractRow row)
     {
+        if (string.IsNullOrWhiteSpace(row.Text("action")))
+            return "action is missing";
         if (!histories.TryGetValue(row.Text("bill_id"), out var history))
             histories[row.Text("bill_id")] = history = [];
         history[row.Number("bill_history_id")] = new BillAction(

@@ -158,6 +158,19 @@ public sealed class ExtractReaderTests : IDisposable
         Assert.Equal(all.Where(id => id != stops && !(stops is null && table == "BILL_TBL" && id == all[0])), bills.Select(b => b.Number.Id.Value));
     }
 
+    [Theory, InlineData("NULL"), InlineData("``"), InlineData("`  `")]
+    public void A_history_row_without_text_is_reported_and_its_bill_keeps_the_other_rows(string text)
+    {
+        const string Before = "702\t2025-03-03 00:00:00\t";
+        folder.With("BILL_HISTORY_TBL",
+            rows => rows.Replace($"{Before}`Referred to Com. on  L. GOV.`", Before + text, StringComparison.Ordinal));
+
+        var (bills, refusedRows, _) = Read(folder.Path);
+
+        Assert.Equal([new RefusedRow("BILL_HISTORY_TBL.dat", 2, "action is missing")], refusedRows);
+        Assert.Equal([1, 2], bills.Single(bill => bill.Number.Id.Value == "202520260AB9001").History!.Value.Select(step => step.Sequence));
+    }
+
     /// <summary>What is done to the files, and what is said instead of an import.</summary>
     public static TheoryData<string, Action<string>, string> NotExtracts => new()
     {
