@@ -18,7 +18,8 @@ services:
     networks:
       cluster:
     healthcheck:
-      test: ["CMD", "pg_isready", "--username=collab", "--dbname=collab"]
+      # Over TCP: while the image sets up a new database, a temporary server answers on the socket alone.
+      test: ["CMD", "pg_isready", "--host=127.0.0.1", "--username=collab", "--dbname=collab"]
       interval: 5s
       timeout: 5s
       retries: 12

@@ -58,9 +58,9 @@ public static class Pages
         app.UseExceptionHandler("/error", createScopeForErrors: true);
         app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
         app.Use(AnswerPlainly);
-        app.Use(app.Services.GetRequiredService<WaitingPage>().Pass);
         // Here, not at the start where the host would put it: an error page is found by routing again.
         app.UseRouting();
+        app.Use(app.Services.GetRequiredService<WaitingPage>().Pass);
         app.UsePageCompression();
         app.UseAuthentication();
         // Pages' [Authorize] is for the router inside a circuit; who may ask for which address, the rights table says.

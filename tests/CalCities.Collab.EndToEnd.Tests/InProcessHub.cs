@@ -25,15 +25,18 @@ public sealed class InProcessHub : IAsyncDisposable
 
     public Uri Address => new(app.Urls.Single());
 
+    public IServiceProvider Services => app.Services;
+
     public IGrainFactory Grains => app.Services.GetRequiredService<IGrainFactory>();
 
-    public static async Task<InProcessHub> Start(HubDatabase database, Action<IServiceCollection>? exchange = null)
+    public static async Task<InProcessHub> Start(
+        HubDatabase database, Action<IServiceCollection>? exchange = null, params string[] settings)
     {
         var app = Program.Build(
         [
             "--applicationName=CalCities.Collab.Web", "--urls=http://127.0.0.1:0", $"--Cluster:SiloPort={HostProcess.FreePort()}",
             $"--ConnectionStrings:Hub={database.ConnectionString}", "--Demo:Small=true", "--Demo:Actors=false",
-            .. DemonstrationHub.Settings, .. Logging,
+            .. DemonstrationHub.Settings, .. Logging, .. settings,
         ], SharedByHosts.GiveTo + exchange);
         await SharedByHosts.Start(app);
         return new(app);

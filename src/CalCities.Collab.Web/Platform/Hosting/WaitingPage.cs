@@ -1,5 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
+using Microsoft.AspNetCore.Components.Endpoints;
 
 namespace CalCities.Collab.Hosting;
 
@@ -29,7 +30,8 @@ internal sealed class WaitingPage(Outage outage, ILogger<WaitingPage> logger)
 
     public async Task Pass(HttpContext http, RequestDelegate next)
     {
-        if (outage.IsOn && WantsPage(http.Request))
+        var isPage = http.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
+        if (outage.IsOn && (isPage || WantsPage(http.Request)))
         {
             await Answer(http);
             return;
