@@ -19,6 +19,17 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
         window.wait = minutes => { ahead += minutes * 60000; timers.forEach(act => act()); };
         """;
 
+    private const string CountsPausesAndResumes = """
+        () => {
+          const { pauseCircuit, resumeCircuit } = Blazor;
+          Object.assign(window, { states: [], pauses: 0, resumes: 0 });
+          Blazor.pauseCircuit = () => pauseCircuit().finally(() => window.pauses++);
+          Blazor.resumeCircuit = () => { window.resumes++; return resumeCircuit(); };
+          document.getElementById('components-reconnect-modal')
+            .addEventListener('components-reconnect-state-changed', ({ detail }) => window.states.push(detail.state));
+        }
+        """;
+
     [Fact]
     public async Task A_hidden_tab_pauses_and_comes_back_with_its_draft_and_place_or_for_a_vote()
     {
@@ -96,6 +107,44 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
         await page.EvaluateAsync("wait(1)");
         await page.ArrivesAt("/signin");
         await staff.Leave();
+    }
+
+    [Fact]
+    public async Task A_tab_still_posts_after_a_pause_of_two_hours_and_after_being_hidden_once_it_had_reconnected()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "A long pause");
+        await using var member = await chromium.Visit(hub.Address);
+        var page = member.Page;
+        await page.AddInitScriptAsync(Controls);
+        await member.SignIn("eq-member-09", $"/threads/{thread}");
+        await member.SendsPresses();
+        await member.WritingBox().FillAsync("After two hours");
+
+        await Pause(page);
+        await page.RunAndWaitForResponseAsync(
+            () => page.EvaluateAsync("wait(120); hide(false)"), response => response.Request.IsNavigationRequest);
+        await Expect(member.WritingBox()).ToHaveValueAsync("After two hours");
+        await Post("After two hours");
+
+        await page.EvaluateAsync(CountsPausesAndResumes);
+        await member.DropConnection();
+        await page.WaitForFunctionAsync("() => window.states.includes('hide')");
+        await page.EvaluateAsync("hide(true); wait(5)");
+        await page.WaitForFunctionAsync("() => window.pauses > 0");
+        await page.EvaluateAsync("hide(false)");
+        await member.WritingBox().FillAsync("After a reconnect");
+        await Post("After a reconnect");
+
+        // Whether Blazor pauses here depends on its version. The tab resumes only if it did.
+        Assert.True(await page.EvaluateAsync<bool>("window.resumes === window.states.filter(state => state === 'paused').length"));
+        await member.Leave();
+
+        async Task Post(string words)
+        {
+            await member.SendsPresses();
+            await member.PostButton().ClickAsync();
+            await Expect(member.Posts()).ToContainTextAsync(words);
+        }
     }
 
     private static ILocator PausedNote(IPage page) => page.GetByText("This page was paused");

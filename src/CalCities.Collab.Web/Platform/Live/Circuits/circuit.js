@@ -5,14 +5,16 @@
 /** The hub itself tries for half a minute before it says that it can't tell. */
 const answerWithin = 45_000;
 
-/** The connection. @type {{ isDown: boolean, onReconnect: Set<() => void> }} */
-export const line = { isDown: false, onReconnect: new Set() };
+/** The connection. @type {{ isDown: boolean, isPaused: boolean, onReconnect: Set<() => void> }} */
+export const line = { isDown: false, isPaused: false, onReconnect: new Set() };
 
 /** @type {Set<(why: Error) => void>} */
 const openCalls = new Set();
 
 document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', event => {
-    line.isDown = /** @type {CustomEvent} */ (event).detail.state !== 'hide';
+    const { state } = /** @type {CustomEvent} */ (event).detail;
+    line.isDown = state !== 'hide';
+    line.isPaused = state === 'paused';
     if (line.isDown) for (const fail of openCalls) fail(new Error('The connection was lost.'));
     else for (const act of line.onReconnect) act();
 });

@@ -8,13 +8,16 @@ import { queues } from './press-queue.js';
 
 const pauseAfter = 5 * 60_000, checkEvery = 30_000;
 
+/** The hub keeps a paused page for two hours. After that, ASP.NET Core before 10.0.11 resumes it as a page that takes no press. */
+const resumeWithin = 110 * 60_000;
+
 /** A new circuit draws the page from its address. Other pages hold more than that, such as a ranking or a meeting's ballot. */
 const readingPages = /^\/(more|inbox|directory|meetings|hearings|letters|(threads|bills|groups|cities|people)(\/(?!new$)[^/]+)?)?$/;
 const unfinished = '#first-look, .post .composer, .refusal:not([hidden], :empty), [data-tab-title]';
 
 const blazor = () => /** @type {Circuits} */ (Reflect.get(window, 'Blazor'));
 
-/** @type {{ identity: string, unlock: () => void } | null} */
+/** @type {{ identity: string, since: number, unlock: () => void } | null} */
 let paused = null;
 let hiddenAt = Date.now(), pathWithInput = '', checking = Promise.resolve();
 
@@ -64,16 +67,19 @@ async function check() {
     // A private discussion must not stay in the tab of someone who has been signed out.
     const isSame = status.identity === paused?.identity;
     if (paused && (!document.hidden || status.isMeeting || !isSame)) {
+        const isRecent = Date.now() - paused.since < resumeWithin;
         paused.unlock();
         paused = null;
         dispatchEvent(new Event('beforeresume'));
         keepPlace();
         // A reload keeps what was typed into a form while the page was paused (drafts.js). A new circuit would empty the form.
-        const canResume = isSame && pathWithInput !== location.pathname;
+        const canResume = isSame && isRecent && pathWithInput !== location.pathname;
         if (!canResume || !await blazor().resumeCircuit().catch(() => false)) location.reload();
     } else if (!paused && !status.isMeeting && canPause()) {
-        paused = { identity: status.identity, unlock: holdLock() };
+        const since = Date.now();
         await blazor().pauseCircuit().catch(() => false);
+        // After a reconnect, Blazor returns true without pausing, and resuming would then end the circuit. Only its event tells.
+        if (line.isPaused) paused = { identity: status.identity, since, unlock: holdLock() };
     }
 }
 
