@@ -7,9 +7,14 @@ namespace CalCities.Collab;
 /// <summary>What people stored with each release opens whole. The words looked for are those that its own pages showed.</summary>
 public sealed class ReleasedDataTests
 {
-    [Theory]
-    [InlineData("SQLite")]
-    [InlineData("PostgreSQL")]
+    private static readonly TheoryData<string> Both = ["SQLite", "PostgreSQL"];
+
+    /// <summary>The gate opens these hubs' own SQLite folders, so it restores their archives on PostgreSQL alone.</summary>
+    public static TheoryData<string> DatabasesBesideFolder => Effort.Of(gate: ["PostgreSQL"], full: Both);
+
+    public static TheoryData<string> DatabasesWithoutFolder => Effort.Of(gate: ["SQLite"], full: Both);
+
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
     public async Task The_archive_of_meetings_shows_its_results_with_their_reasons_and_its_minutes(string kind)
     {
         await using var database = await HubDatabase.On(kind);
@@ -53,9 +58,7 @@ public sealed class ReleasedDataTests
         await IsWhole(database);
     }
 
-    [Theory]
-    [InlineData("SQLite")]
-    [InlineData("PostgreSQL")]
+    [Theory, MemberData(nameof(DatabasesWithoutFolder))]
     public async Task The_archive_of_bills_shows_its_posts_a_letter_an_inbox_and_what_was_read(string kind)
     {
         const string Member = "hced-member-05";
@@ -80,9 +83,7 @@ public sealed class ReleasedDataTests
         await IsWhole(database);
     }
 
-    [Theory]
-    [InlineData("SQLite")]
-    [InlineData("PostgreSQL")]
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
     public async Task The_second_archive_shows_its_briefing_appointment_article_library_filing_and_roster(string kind)
     {
         await using var database = await HubDatabase.On(kind);
@@ -100,9 +101,7 @@ public sealed class ReleasedDataTests
         await HoldsTheSecondRelease(database);
     }
 
-    [Theory]
-    [InlineData("SQLite")]
-    [InlineData("PostgreSQL")]
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
     public async Task The_third_archive_shows_its_resolutions_elections_and_minutes_and_matches_its_ledger_head(string kind)
     {
         await using var database = await HubDatabase.On(kind);
@@ -121,9 +120,7 @@ public sealed class ReleasedDataTests
         await HoldsTheThirdRelease(database);
     }
 
-    [Theory]
-    [InlineData("SQLite")]
-    [InlineData("PostgreSQL")]
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
     public async Task The_fourth_archive_shows_its_notes_and_requests_hides_what_was_withheld_and_matches_its_ledger_head(string kind)
     {
         await using var database = await HubDatabase.On(kind);
@@ -142,9 +139,29 @@ public sealed class ReleasedDataTests
         await HoldsTheFourthRelease(database);
     }
 
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
+    public async Task The_fifth_archive_shows_its_corrections_moved_discussions_and_hearings_and_matches_its_ledger_head(string kind)
+    {
+        await using var database = await HubDatabase.On(kind);
+        await Restore(database, "75c6b092/mixed.backup", 13_214);
+
+        await HoldsTheFifthRelease(database);
+    }
+
+    [Fact]
+    public async Task The_fifth_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
+    {
+        await using var database = HubDatabase.OnSqlite("hub.db");
+        await UnpackCheckAndBackUp(database, "75c6b092/mixed-sqlite.tgz", 13_214, 2_203);
+        await MatchesTheHead(database, "75c6b092");
+
+        await HoldsTheFifthRelease(database);
+    }
+
     [Theory]
     [InlineData("5add9183", "entry-65.tlog-proof", """{"entry":65,"size":104,"recounted":1,"agrees":true}""")]
     [InlineData("6a6d8ddc", "entry-51.tlog-proof", """{"entry":51,"size":54,"recounted":1,"agrees":true}""")]
+    [InlineData("75c6b092", "entry-57.tlog-proof", """{"entry":57,"size":64,"recounted":1,"agrees":true}""")]
     public async Task A_released_receipt_is_accepted_and_recounted(string release, string receipt, string result)
     {
         var (code, output, errors) = await HostProcess.RunToEnd(
@@ -212,6 +229,15 @@ public sealed class ReleasedDataTests
 
         await IsWhole(database);
         await MatchesTheHead(database, "6a6d8ddc");
+    }
+
+    private static async Task HoldsTheFifthRelease(HubDatabase database)
+    {
+        await using (var hub = await ReleasedHub.Start(database, new(2027, 1, 3, 12, 30, 0, TimeSpan.Zero)))
+            await ShowsTheFacts(hub, "75c6b092");
+
+        await IsWhole(database);
+        await MatchesTheHead(database, "75c6b092");
     }
 
     /// <summary>What "verify --head" adds to "verify".</summary>

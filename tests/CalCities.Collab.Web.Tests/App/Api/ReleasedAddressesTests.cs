@@ -30,7 +30,10 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
 
     /// <summary>These answer with a redirect.</summary>
     private static readonly string[] Redirecting =
-        ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/go", "/inbox/stop/{token}", "/me/sign-on/start"];
+    [
+        "/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/go", "/inbox/stop/{token}", "/me/sign-on/start",
+        "/bill-number/{number}",
+    ];
 
     private static readonly string[] RefusedByTheRules =
         ["NotByToken", "NoSeat", "AlreadyOpened", "NoSuchThread", "NoSuchList", "ListExists"];
@@ -162,6 +165,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             ("bills", _) when address.Contains("/analyses/", StringComparison.Ordinal) => "202520260AB1018",
             ("bills", _) when address.EndsWith("/views", StringComparison.Ordinal) => "202520260SB594",
             (_, "bill") or ("bills" or "positions" or "alerts", _) => "202520260AB306",
+            ("number", _) => "AB306",
             (_, "city") => "antioch",
             (_, "number" or "editionnumber" or "numbered") or ("analyses" or "entries", _) => "1",
             (_, "paragraph") => "2.1",

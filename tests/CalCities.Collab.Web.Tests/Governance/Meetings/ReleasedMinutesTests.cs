@@ -31,6 +31,7 @@ public sealed class ReleasedMinutesTests : IDisposable
     [Theory]
     [InlineData("5add9183")]
     [InlineData("6a6d8ddc")]
+    [InlineData("75c6b092")]
     public void The_action_minutes_and_logs_of_later_releases_read_word_for_word_as_they_did(string commit)
     {
         var views = MeetingsIn($"{commit}/mixed-sqlite.tgz");
