@@ -68,13 +68,14 @@ public static class Pages
         app.Use(app.Services.GetRequiredService<RightsGate>().Pass);
         app.Use(FormLimits.Pass);
         app.UseAntiforgery();
+        app.Use(RefuseExpiredForm);
         CircuitCompression.Use(app);
         app.MapStaticAssets();
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(circuits =>
             (circuits.ContentSecurityFrameAncestorsPolicy, circuits.DisableWebSocketCompression) = (null, true));
     }
 
-    /// <summary>Only who looks for a page that isn't there gets a page; a program gets the bare status, and a form that came too late a sentence.</summary>
+    /// <summary>Only who looks for a page that isn't there gets a page; a program gets the bare status.</summary>
     private static async Task AnswerPlainly(HttpContext http, RequestDelegate next)
     {
         var looks = HttpMethods.IsGet(http.Request.Method)
@@ -83,8 +84,14 @@ public static class Pages
         var response = http.Response;
         if ((!looks || response.StatusCode != StatusCodes.Status404NotFound) && http.Features.Get<IStatusCodePagesFeature>() is { } pages)
             pages.Enabled = false;
-        if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false } && response is { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest })
-            await FormLimits.Refuse(http, response.StatusCode,
-                "This form expired, so it was not submitted. Go back, reload the page and send it again.");
+    }
+
+    /// <summary>UseAntiforgery only notes a bad token, and a generated endpoint would throw when it reads the form.</summary>
+    private static Task RefuseExpiredForm(HttpContext http, RequestDelegate next)
+    {
+        if (http.Features.Get<IAntiforgeryValidationFeature>() is not { IsValid: false })
+            return next(http);
+        return FormLimits.Refuse(http, StatusCodes.Status400BadRequest,
+            "This form expired, so it was not submitted. Go back, reload the page and send it again.");
     }
 }

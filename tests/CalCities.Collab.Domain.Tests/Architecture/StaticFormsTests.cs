@@ -5,26 +5,9 @@ namespace CalCities.Collab.Architecture;
 /// <summary>A static page has one kind of form, PostForm. The exceptions are listed here, each with its reason.</summary>
 public sealed partial class StaticFormsTests
 {
+    /// <summary>Apart from the two in Shell that make up PostForm, these post to the endpoints that WebRightsTests lists.</summary>
     [Fact]
-    public void Only_signing_in_files_and_programs_have_endpoints_that_take_a_post() => Assert.Equal(
-        [
-            "Accounts/AccountsEndpoints.cs 2",   // signing in: creating a passkey
-            "Api/V1/CommandsApi.cs 2",           // programs
-            "Briefings/Room/RoomEndpoints.cs 1", // programs: the room's script
-            "Demo/PersonaSignIn.cs 1",           // signing in
-            "Extracts/ExtractHosting.cs 1",      // files: gigabytes, written as they arrive
-            "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
-            "Letters/LetterFiles.cs 1",          // files: a page can't answer with a zip
-            "Push/PushHosting.cs 1",             // programs: a browser renews its subscription
-            "Records/RecordEndpoints.cs 2",      // files: the same
-            "SignIn/SignInEndpoints.cs 1",
-            "SignIn/SignInForms.cs 6",
-        ],
-        Uses(PostEndpoint()));
-
-    /// <summary>Apart from the two in Shell that make up PostForm, these post to the endpoints above.</summary>
-    [Fact]
-    public void Only_the_forms_of_those_endpoints_are_written_by_hand() => Assert.Equal(
+    public void Only_the_forms_of_endpoints_are_written_by_hand() => Assert.Equal(
         [
             "Accounts/MePage.razor 1", "Demo/Guide.razor 1", "Demo/PersonaPicker.razor 1", "Demo/Tours.razor 1",
             "Extracts/ImportsPage.razor 1",
@@ -48,9 +31,6 @@ public sealed partial class StaticFormsTests
                    select FormattableString.Invariant($"{string.Join('/', file.Path.Split('/')[3..])} {count}");
         return [.. uses.Order(StringComparer.Ordinal)];
     }
-
-    [GeneratedRegex(@"\bMap(Post|Put|Patch|Delete|Methods)\(", RegexOptions.CultureInvariant)]
-    private static partial Regex PostEndpoint();
 
     [GeneratedRegex(@"\b(form)?method=""post""|<EditForm\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex PostingForm();

@@ -37,5 +37,5 @@ internal static class PushHosting
         return Results.NoContent();
     }
 
-    private sealed record Renewal(string? Endpoint, string? Key, string? Secret);
+    internal sealed record Renewal(string? Endpoint, string? Key, string? Secret);
 }

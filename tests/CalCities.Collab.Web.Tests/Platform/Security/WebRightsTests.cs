@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using CalCities.Collab.Api;
 using CalCities.Collab.Kernel;
+using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Routing;
@@ -23,6 +24,38 @@ public sealed class WebRightsTests
                          let act = RightsGate.ActOf(endpoint, method)
                          where method != "OPTIONS" && Rights.Of(act).Length != 1
                          select act);
+    }
+
+    /// <summary>A static page takes its own forms, through PostForm.</summary>
+    [Fact]
+    public async Task Only_signing_in_files_and_programs_have_endpoints_that_take_a_post_and_each_form_needs_its_token()
+    {
+        string[] signingIn =
+        [
+            "/invitation", "/me/passkeys", "/me/passkeys/options", "/signin/code", "/signin/demo", "/signin/link", "/signin/mail",
+            "/signin/passkey", "/signin/passkey/options", "/signout",
+        ];
+        string[] downloads = ["/cities/{slug}/record/download", "/letters/{bill}/record", "/me/record/download"];
+        // The upload checks the form's token itself, as the file arrives. The others take JSON, or have a secret in their address.
+        string[] withoutToken =
+        [
+            "/admin/imports/upload", "/api/v1/bills/{id}/commands", "/api/v1/groups/{id}/commands", "/api/v1/lists/{id}/commands",
+            "/api/v1/threads/{id}/commands", "/inbox/stop/{token}", "/me/devices/renew",
+        ];
+        var database = Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString("N"));
+        await using var app = Program.Build(["--Demo:Enabled=true", $"--ConnectionStrings:Hub=Data Source={database}"]);
+
+        var byNeedOfToken = ((IEndpointRouteBuilder)app).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>()
+            .Where(endpoint => endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is null)
+            .Where(endpoint => endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Except(["GET", "HEAD"]).Any() is true)
+            .ToLookup(
+                endpoint => endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>() is { RequiresValidation: true },
+                endpoint => endpoint.RoutePattern.RawText);
+
+        Assert.Equal(withoutToken, byNeedOfToken[false].Order(StringComparer.Ordinal));
+        Assert.Equal(
+            signingIn.Concat(downloads).Append("/briefings/{id}/acts").Order(StringComparer.Ordinal),
+            byNeedOfToken[true].Order(StringComparer.Ordinal));
     }
 
     [Fact]
