@@ -15,7 +15,8 @@ internal static class Naming
          let code = (OpCode)field.GetValue(null)!
          select code).ToFrozenDictionary(code => code.Value);
 
-    private static readonly ConcurrentDictionary<MethodBase, MemberInfo?[]> Used = [];
+    /// <summary>Only types are kept. Every host's start collects garbage, and a million kept methods doubled that time.</summary>
+    private static readonly ConcurrentDictionary<Type, IReadOnlySet<Type>> Named = [];
 
     /// <summary>The hand-written types of an assembly that no other type holds; what serializers generate is left out.</summary>
     public static IEnumerable<Type> TypesOf(Assembly assembly) =>
@@ -24,13 +25,13 @@ internal static class Naming
         select type;
 
     /// <summary>All hub types that a type and those nested in it name, without itself.</summary>
-    public static IReadOnlySet<Type> NamedBy(Type type)
+    public static IReadOnlySet<Type> NamedBy(Type type) => Named.GetOrAdd(type, static type =>
     {
         var named = new HashSet<Type>();
         Collect(type, named);
         named.RemoveWhere(other => Outermost(other) == type);
         return named;
-    }
+    });
 
     /// <summary>The methods that the statements of a type, and of those nested in it, call or make delegates of.</summary>
     public static IEnumerable<MethodBase> CalledBy(Type type) =>
@@ -80,9 +81,7 @@ internal static class Naming
         }
     }
 
-    private static MemberInfo?[] UsedBy(MethodBase method) => Used.GetOrAdd(method, _ => [.. Resolve(method)]);
-
-    private static IEnumerable<MemberInfo?> Resolve(MethodBase method)
+    private static IEnumerable<MemberInfo?> UsedBy(MethodBase method)
     {
         var typeArguments = method.DeclaringType!.GetGenericArguments();
         var methodArguments = method.IsGenericMethod ? method.GetGenericArguments() : [];

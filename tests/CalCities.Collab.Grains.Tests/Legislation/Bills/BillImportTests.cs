@@ -59,7 +59,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(["AB 9001"], (await Queries.Find(new BillSearch(Committee: "CX29"))).Rows.Where(b => b.Number != "ABX1 2").Select(b => b.Number));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task An_extract_with_fewer_tables_takes_nothing_back_and_one_with_all_of_them_again_changes_nothing()
     {
         await Import();
@@ -72,7 +72,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(before, await View("202520260SB9002"));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_an_older_extract_says_is_taken_when_a_later_one_says_it_again()
     {
         const string before = "2025-03-03 14:05:22\t`CX15`", mistaken = "2025-04-03 14:05:22\t`CX29`", corrected = "2025-04-04 14:05:22\t`CX15`";
@@ -102,7 +102,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal((4, 0, 0, 4, 0L, 0), Figures(await Import(folder.Without("LOCATION_CODE_TBL").Path)));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_is_no_extract_changes_nothing()
     {
         folder.With("BILL_HISTORY_TBL", text => text[..^10]);
@@ -114,7 +114,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(0, await Store.Head());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_damaged_row_stops_its_bill_and_is_counted_while_the_others_are_imported()
     {
         folder.With("BILL_HISTORY_TBL", text => text.Replace("`Referred to Com. on  Budget.`", "Referred", StringComparison.Ordinal).Replace("\t`CX29`\t`In Committee Process`", "\t`CX29`", StringComparison.Ordinal));
@@ -150,7 +150,7 @@ public abstract class BillImportContract : IAsyncLifetime
             Assert.Single(await Store.ReadCommands(new BillId(bill).Stream));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task The_same_command_before_the_list_has_caught_up_is_recorded_once()
     {
         var bill = SomeBills.Observed;
@@ -162,7 +162,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(9, await Store.Head());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_commands_id_is_that_of_its_content_and_what_the_list_has_already_never_reaches_a_bill()
     {
         await using var other = await TestHub.Start(configure: DuringSession.SetClock);
@@ -194,7 +194,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(0, await other.Services.GetRequiredService<IEventStore>().Head());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_text_that_unpacks_to_more_than_the_zip_says_ends_the_import_before_any_bill_is_told()
     {
         var zip = folder.WithTexts().WithText(2, new string('x', 5_000_000)).Zip();
@@ -204,7 +204,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(0, await Store.Head());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task An_older_extract_leaves_each_bill_as_the_later_one_told_it()
     {
         await Import();
@@ -216,7 +216,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal(known, await View("202520260AB9001"));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_corrected_print_tells_its_new_words_and_nothing_else()
     {
         await Import(folder.WithTexts().Path);
@@ -227,7 +227,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal("Words of print 2, corrected.", (await hub.FirstSection((await Of("202520260SB9002")).Prints[2].Text))[0]);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_text_that_can_not_be_taken_is_named_with_the_reason_while_its_bill_and_the_others_come_in()
     {
         folder.WithTexts().WithText(2, new string('x', 20_000_000));
@@ -264,7 +264,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal((4, 0, 0, 4, 0L, 0), Figures(await Import()));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task The_days_news_and_the_whole_session_leave_the_same_state()
     {
         await using var other = await TestHub.Start(configure: DuringSession.SetClock);

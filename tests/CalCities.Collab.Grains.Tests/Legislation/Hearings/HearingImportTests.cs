@@ -96,7 +96,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Assert.Equal(HearingStanding.Set, (await View(First)).Find(Trees)!.Standing);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_bill_that_stood_on_two_days_and_keeps_the_later_one_has_moved_there()
     {
         Hears((Trees, First), (Trees, Second));
@@ -109,7 +109,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     }
 
     /// <summary>As three Senate bills of February 2025 did, whose histories alone were left.</summary>
-    [Fact]
+    [SqliteFact]
     public async Task One_number_that_vanishes_from_a_whole_session_holds_back_no_news_of_hearings()
     {
         var bills = await File.ReadAllLinesAsync(folder["BILL_TBL"], Cancel);
@@ -142,7 +142,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     }
 
     /// <summary>Each is new on the day that the other one left.</summary>
-    [Fact]
+    [SqliteFact]
     public async Task Bills_that_change_days_with_each_other_have_moved_and_their_followers_hear_nothing_else()
     {
         await Import();
@@ -187,7 +187,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Assert.Equal(["In committee: Set, first hearing. Hearing canceled at the request of author."], await Told(follower));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_hearing_that_is_put_off_is_told_and_so_is_the_day_on_which_it_is_held_instead()
     {
         var (first, second) = (HearingId.Of("CX15", Today.AddDays(8)), HearingId.Of("CX15", Today.AddDays(15)));
@@ -245,7 +245,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Rows_that_can_t_be_are_counted_and_a_torn_table_stops_the_whole_import()
     {
         Write("COMMITTEE_HEARING_TBL", Row(Trees, First), Row(new("AB9001"), First), "`202520260AB9001`\t`CX`\t15\t2025-10-15 00:00:00\t`CZ01`\t`x`\tNULL", "`202520260AB9001`\t`CX`\t15\tsoon\t`CX15`\t`x`\tNULL", Row(Trees, new("CX15-0001-01-01")));
@@ -263,7 +263,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Assert.Equal(head, await Store.Head());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_row_that_can_t_be_taken_takes_no_bill_off_its_hearing_and_keeps_none_of_the_bills_out()
     {
         Hears((Trees, First), (new("202520260SB9002"), First));
@@ -276,7 +276,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Assert.Equal([HearingStanding.Set, HearingStanding.Set], (await View(First)).Bills.Select(bill => bill.Standing));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task An_extract_of_another_session_or_an_older_one_takes_nothing_back()
     {
         Hears((Trees, First));

@@ -171,7 +171,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal([ThreadNotices.Mentioned, ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_thread_that_is_opened_on_a_bill_or_in_a_group_that_one_follows_is_told_once()
     {
         await Follow(oakland, "group/eq");
@@ -218,7 +218,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(4, (await Of(oakland)).Count(row => row.Kind == InboxKind.Bills));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_a_bill_went_through_before_is_told_to_nobody_and_what_is_new_to_all()
     {
         await Follow(oakland, $"bill/{Trees}");
@@ -240,7 +240,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     }
 
     /// <summary>One that was told without its committee is the one that the list has then; two that are listed are two.</summary>
-    [Fact]
+    [SqliteFact]
     public async Task Of_two_committees_that_hear_a_bill_on_one_day_each_is_told()
     {
         await Follow(oakland, $"bill/{Trees}");
@@ -301,7 +301,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         static HearingCommand.Observe Table(HearingStanding says, DateOnly? movedTo) => new("Local Government", null, [new(Trees, null, says, movedTo)]);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Whoever_follows_a_bill_hears_of_another_hour_or_room_of_its_hearing()
     {
         await Follow(oakland, $"bill/{Trees}");
@@ -337,7 +337,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             new PositionCommand.EnterDecision(by, new MotionWords(taken, taken == Position.SupportIfAmended ? "fees stay" : "", ""), Today.AddDays(-daysAgo), SomeBills.Observed.Versions!.Value[0].Id, "Minutes, p. 2", false));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Whoever_follows_a_bill_hears_of_the_Board_s_vote_until_it_is_void()
     {
         await Follow(oakland, $"bill/{Trees}");
@@ -442,7 +442,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(!objects, (await Of(chair)).Any(row => row.Type == PositionNotices.Outcome));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task By_a_show_of_hands_everyone_there_has_voted()
     {
         await PutTreesToAVote(VoteMethod.HandCount);
@@ -472,7 +472,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     }
 
     /// <summary>Bills that ended before there was a rule for it have a position that tells nothing.</summary>
-    [Fact]
+    [SqliteFact]
     public async Task Whoever_took_part_hears_of_a_bill_s_end_from_the_bill_until_its_position_tells_it()
     {
         await Follow(member, $"bill/{Trees}");

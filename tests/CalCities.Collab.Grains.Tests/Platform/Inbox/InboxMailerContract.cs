@@ -74,7 +74,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], outbox.Said);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_mention_is_mailed_at_once_however_much_waits_for_the_digest_and_all_of_that_is_in_it()
     {
         var (today, trees) = (California.Day(TestClock.Now), SomeBills.Number.Id);
@@ -99,7 +99,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal(7 * 300, outbox.Sent[^1].Rows.Count(row => row.Type == BillNotices.Changed));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task The_agenda_of_a_body_goes_at_once_to_who_sits_in_it_and_in_the_digest_to_who_follows_it()
     {
         await Do(clerk, FollowingId.Of(clerk), new FollowingCommand.Follow(SubjectId.Of(eq.Stream)));
@@ -139,7 +139,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "three")], outbox.Said);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task In_quiet_hours_nothing_goes_and_afterwards_what_waited()
     {
         var hour = California.Local(clock.GetUtcNow()).Hour;
@@ -153,7 +153,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], outbox.Said);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_waits_for_the_digest_goes_by_itself_where_its_kind_is_to_go_at_once_by_then()
     {
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
@@ -166,7 +166,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal([("arcata", false, "one")], outbox.Said);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_quiet_hours_held_back_is_in_the_digest_where_its_kind_is_to_go_there_by_then()
     {
         var hour = California.Local(clock.GetUtcNow()).Hour;
@@ -186,7 +186,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.Equal([("arcata", true, "Ask @Mayor, Arcata (one), Ask @Mayor, Arcata (two)")], outbox.Said);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_digest_in_quiet_hours_stops_before_what_they_hold_back_and_nothing_is_told_twice()
     {
         var hour = California.Local(clock.GetUtcNow()).Hour;
@@ -273,7 +273,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         Assert.StartsWith("Ask @Mayor, Arcata (", mail.TextBody, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_digest_that_is_made_again_is_the_same_and_what_came_meanwhile_waits_for_the_next()
     {
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
@@ -338,7 +338,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
             connection.ExecuteAsync("update checkpoints set position = @position where name = 'index:inbox'", new { position }, transaction));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_the_league_asks_is_mailed_at_once_and_made_again_it_is_the_same_mail()
     {
         var trees = SomeBills.Number.Id;

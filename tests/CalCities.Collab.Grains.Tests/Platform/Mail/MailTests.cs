@@ -64,7 +64,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal("", await Body());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task One_mail_for_which_the_server_wants_a_sign_in_waits_and_the_others_go()
     {
         server.Refuses = address => address.StartsWith("odd", StringComparison.Ordinal) ? "530 5.7.0 Authentication required" : null;
@@ -99,7 +99,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal(0, await Outbox.Waiting(Ending));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_message_that_nothing_can_write_waits_and_says_why_while_the_others_go()
     {
         await Outbox.Send(Mail("clerk@davis.example") with { Message = new Reminder(new("m-1"), 12) });
@@ -112,7 +112,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal([new(Why, 1)], (await Outbox.WhyWaiting(Ending)).ToArray());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_source_that_fails_is_asked_again_and_one_that_is_slow_holds_up_no_other()
     {
         var slowWork = new TaskCompletionSource();
@@ -160,7 +160,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal("", await Body());
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_server_that_cannot_be_reached_is_tried_again()
     {
         var down = new MailServer();
@@ -176,7 +176,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal("clerk@davis.example", (await server.Next(Ending)).To);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_wrong_password_is_tried_once_for_all_that_wait_and_they_say_why()
     {
         var (settings, tried) = (Settings(server.Port), 0);
@@ -236,7 +236,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_sign_in_link_is_tried_while_other_mail_pauses()
     {
         var sender = Sender();

@@ -51,7 +51,7 @@ public sealed partial class DiscussionTests
 
         var page = await Show(chair);
 
-        Assert.Equal(["/people/eq-chair", "/threads/bins#number-1", "/bill-number/SB-1383?of=2016"],
+        Assert.Equal([$"/people/{chair}", $"/threads/{Bins}#number-1", "/bill-number/SB-1383?of=2016"],
             page.FindAll("#post-p2 .words a").Select(link => link.GetAttribute("href")));
         Assert.Equal(Text.Replace("`", "", StringComparison.Ordinal), Words(page.Find("#post-p2 .words")));
     }

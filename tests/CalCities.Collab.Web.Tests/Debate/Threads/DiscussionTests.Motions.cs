@@ -31,7 +31,7 @@ public sealed partial class DiscussionTests
         await Tap(page, ".motions", "Replace it with post #1");
         await SubmitForm(page, "Propose a motion");
         await Reads(page, "#motion-1 .wording", "Ask the county to pay.");
-        Assert.Equal("/threads/bins#post-p1", page.Find("#motion-1 a").GetAttribute("href"));
+        Assert.Equal($"/threads/{Bins}#post-p1", page.Find("#motion-1 a").GetAttribute("href"));
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed partial class DiscussionTests
     [Fact]
     public async Task The_open_meeting_warning_and_the_way_on_appear_beside_the_sounding()
     {
-        var colleague = await hub.Join("eq-member-02", "Council Member", "Davis", Duty.None, (Eq, Role.Member));
+        var colleague = await Seat("Davis", "Council Member");
         var program = new Actor.Program("test");
         await hub.Door.Execute(program, Eq, new CommandId("warn"), new GroupCommand.SetGuard(GuardMode.Warn));
         var davis = CityId.OfName("Davis");

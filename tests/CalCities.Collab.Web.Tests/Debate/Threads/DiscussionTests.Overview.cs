@@ -17,7 +17,7 @@ public sealed partial class DiscussionTests
         await hub.Door.Execute(new Actor.Program("test"), CityId.OfName("Arcata"), new("city"),
             new CityCommand.Register("Arcata", "Humboldt", new("north")), Xunit.TestContext.Current.CancellationToken);
         await Say(chair, "p1", "Should **rates** follow costs?");
-        MemberId[] people = [member, .. await Task.WhenAll("bcdef".Select(Seat))];
+        MemberId[] people = [member, .. await Task.WhenAll("bcdef".Select(letter => Seat($"City {letter}")))];
         foreach (var (place, person) in people.Index())
             await Say(person, $"s{place}", $"Point {place}", place < 4 ? Stance.For : Stance.Against);
         await Say(member, "q", "Who pays?", Stance.Question);
@@ -42,8 +42,6 @@ public sealed partial class DiscussionTests
 
         await Do(chair, new ThreadCommand.Hide(new("s1"), "Names a resident"));
         await page.WaitForAssertionAsync(() => Assert.DoesNotContain("Point 1", page.Markup, StringComparison.Ordinal));
-
-        Task<MemberId> Seat(char name) => hub.Join($"eq-{name}", "Mayor", $"City {name}", Duty.None, (Eq, Role.Member));
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed partial class DiscussionTests
         Assert.Equal("Half a post", box.Find("textarea").TextContent);
         Assert.Null((await box.Post("A whole post", again)).Refusal);
 
-        Assert.Null(await Desk(member).Draft("bins"));
+        Assert.Null(await Desk(member).Draft(Bins.Value));
         await Reads(await Show(member), "#post-key1 :is(.chip, .cited > *, .words)",
             "▼ Against", "Replying to Mayor, Davis", "follow", "A whole post");
     }
@@ -33,7 +33,7 @@ public sealed partial class DiscussionTests
         var answer = await (await Box(member)).Post("Ask @Follower", Written with { Mentions = ["follower"] });
 
         Assert.Equal(new(ThreadRefusals.MentionCannotRead.Sentence, "key1"), answer);
-        Assert.Equal("Ask @Follower", (await Desk(member).Draft("bins"))!.Text);
+        Assert.Equal("Ask @Follower", (await Desk(member).Draft(Bins.Value))!.Text);
     }
 
     [Theory]
@@ -56,7 +56,7 @@ public sealed partial class DiscussionTests
     [Fact]
     public async Task The_files_of_a_post_that_was_recorded_without_an_answer_do_not_stay_for_the_next()
     {
-        var draft = new Draft("bins", 1, new("post-key1"), new("key1"), "See this.", Stance.None, null, null, [])
+        var draft = new Draft(Bins.Value, 1, new("post-key1"), new("key1"), "See this.", Stance.None, null, null, [])
         {
             Attachments = [new(Hash: new('a', 64), Name: "costs.pdf", Format: FileFormat.Pdf, Length: 6)],
         };
@@ -68,7 +68,7 @@ public sealed partial class DiscussionTests
         Assert.Null((await page.FindComponent<Composer>().Post("See this.")).Refusal);
 
         Assert.Empty(page.FindAll(".composer .attached"));
-        Assert.Null(await Desk(member).Draft("bins"));
+        Assert.Null(await Desk(member).Draft(Bins.Value));
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed partial class DiscussionTests
         }
 
         Assert.False(await box.Save(new string('x', IDraftsAndMarksGrain.MaxTextLength + 1), Written));
-        Assert.Null(await Desk(member).Draft("bins"));
+        Assert.Null(await Desk(member).Draft(Bins.Value));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Bunit;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
@@ -67,7 +66,7 @@ public sealed partial class DiscussionTests
         await Say(member, "q", "Who pays?", Stance.Question);
         await Say(chair, "reply", "The state.", answering: "q");
         await Say(chair, "later", "Producers.");
-        var other = await Show(await hub.Join("eq-member-02", "Mayor", "Eureka", Duty.None, (Eq, Role.Member)));
+        var other = await Show(await Seat("Eureka"));
         Assert.Equal(["I’d like to know", "Answer", "More", "1 reply", "Agree", "Reply", "More"],
             other.FindAll("#post-q .actions > button, #post-reply .actions > button").Select(Words));
 

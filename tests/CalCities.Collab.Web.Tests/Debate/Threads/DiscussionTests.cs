@@ -15,22 +15,23 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Discussions as a browser would have them, over a real hub: door, grains, log, followed topics. Only the browser's script is missing.</summary>
-public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
+public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
 {
-    private static readonly GroupId Eq = new("eq");
-    private static readonly ThreadId Bins = new("bins");
-    private TestHub hub = null!;
+    private readonly TestHub hub = shared.Hub;
+    private readonly OwnIds own = new();
     private LiveTopics topics = null!;
     private MemberId chair, member;
     private BunitAuthorizationContext signedIn = null!;
     private int sent;
 
+    private GroupId Eq => new(own["eq"]);
+    private ThreadId Bins => new(own["bins"]);
+
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
-        await hub.Found("eq", "Environmental Quality");
-        chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
-        member = await hub.Join("eq-member-01", "Council Member", "Arcata", Duty.None, (Eq, Role.Member));
+        await hub.Found(Eq.Value, "Environmental Quality");
+        chair = await hub.Join(own["chair"], "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
+        member = await hub.Join(own["member"], "Council Member", "Arcata", Duty.None, (Eq, Role.Member));
         await hub.Join("follower", "Follower", null, Duty.Follower);
         topics = new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance);
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
@@ -46,7 +47,6 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await DisposeComponentsAsync();
         await Services.GetRequiredService<LiveTopics>().Stop();
         await base.DisposeAsync();
-        await hub.DisposeAsync();
     }
 
     [Fact]
@@ -166,7 +166,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Equal("Council Member, Arcata Names a private person", Words(page.Find("[aria-label=Pinned] a")));
         await Press(page, "Hide");
         // Found and pressed in one turn of the renderer: a live update may render between two.
-        await page.InvokeAsync(() => page.Find("#reason-bins").ChangeAsync(new() { Value = "Privacy" }));
+        await page.InvokeAsync(() => page.Find($"#reason-{Bins}").ChangeAsync(new() { Value = "Privacy" }));
         await page.InvokeAsync(() => page.Find("form.reason").SubmitAsync());
         Assert.Contains(": Privacy", Words(page.Find("#post-p1 .removed")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("#post-p1 .words"));
@@ -206,7 +206,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await Say(chair, "p1", "one");
         for (var i = 1; i <= 4; i++)
-            await Do(await hub.Join($"eq-member-1{i}", "Mayor", $"City {i}", Duty.None, (Eq, Role.Member)), new ThreadCommand.Agree(new("p1")));
+            await Do(await Seat($"City {i}"), new ThreadCommand.Agree(new("p1")));
         var page = await Show(chair);
         Assert.Empty(page.FindAll(".agreed"));
         await Press(page, "4 agree");
@@ -217,7 +217,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     public async Task The_words_of_a_hidden_post_are_on_the_pages_of_its_author_and_the_clerk_alone()
     {
         await Say(member, "p1", "A private name");
-        var other = await hub.Join("eq-member-02", "Mayor", "Eureka", Duty.None, (Eq, Role.Member));
+        var other = await Seat("Eureka");
         var clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
         await Do(chair, new ThreadCommand.Hide(new("p1"), "Privacy"));
         foreach (var (viewer, shown) in new[] { (other, ""), (member, "You wrote it, so you still see it:A private name"), (clerk, "You keep the record, so you still see it:A private name"), (chair, "") })
@@ -257,6 +257,9 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await DisposeComponentsAsync();
         await Until(() => watch.Passing.IsEmpty);
     }
+
+    private Task<MemberId> Seat(string city, string office = "Mayor") =>
+        hub.Join(own[city.Replace(' ', '-').ToLowerInvariant()], office, city, Duty.None, (Eq, Role.Member));
 
     private IDraftsAndMarksGrain Desk(MemberId of) => hub.Grains.GetGrain<IDraftsAndMarksGrain>(of.Value);
 
