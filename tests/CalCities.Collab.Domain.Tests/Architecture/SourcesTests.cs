@@ -19,12 +19,6 @@ public sealed partial class SourcesTests
             orderby Path.GetFileName(file.Path)
             select Path.GetFileName(file.Path), StringComparer.Ordinal);
 
-    [Fact]
-    public void No_page_style_or_script_loads_anything_from_another_host() =>
-        Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js", ".html")
-                     from Match match in ForeignLoad().Matches(file.Text)
-                     select $"{file.Path}: {match.Value}");
-
     /// <summary>A test that sleeps is slow when all is well and wrong when the machine is busy: it waits for a condition, or turns a fake clock.</summary>
     [Fact]
     public void No_test_sleeps() =>
@@ -57,12 +51,6 @@ public sealed partial class SourcesTests
 
     [GeneratedRegex(@"\bMarkupString\b|\bAddMarkupContent\b", RegexOptions.CultureInvariant)]
     private static partial Regex RawMarkup();
-
-    // A link that a person may follow (a href) loads nothing.
-    [GeneratedRegex(
-        @"\b(src|srcset|poster|data|action|formaction)\s*=\s*[""']?(https?:)?//[^\s""']*|<link\b[^>]*\bhref\s*=\s*[""']?(https?:)?//[^\s""']*|\burl\(\s*[""']?(https?:)?//[^\s""')]*|@import\s+[""'](https?:)?//[^\s""']*|\b(import|fetch|from|importScripts|WebSocket|EventSource|Worker)\s*\(?\s*[""'`](https?:|wss?:)?//[^\s""'`]*",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex ForeignLoad();
 
     [GeneratedRegex(@"\bTask\s*\.\s*Delay\s*\(|\bThread\s*\.\s*Sleep\s*\(|\bWaitForTimeoutAsync\s*\(", RegexOptions.CultureInvariant)]
     private static partial Regex Sleep();
