@@ -17,8 +17,7 @@ public sealed class AccountBookTests
     public async Task An_account_outlasts_its_keys_and_one_that_is_forgotten_leaves_its_address_free(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
-        var book = hub.Services.GetRequiredService<IAccountBook>();
+        var book = new AccountBook(database.Tables);
         await book.Keep([(One, "mayor@davis.example"), (Two, "clerk@davis.example")], Ending);
 
         await book.ForgetKeys([One, Two], Ending);
@@ -34,8 +33,7 @@ public sealed class AccountBookTests
     public async Task Addresses_are_found_without_regard_to_case_and_change_all_together_or_not_at_all(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
-        var book = hub.Services.GetRequiredService<IAccountBook>();
+        var book = new AccountBook(database.Tables);
 
         await book.Keep([(One, " Mayor@Davis.example "), (Two, "clerk@davis.example")], Ending);
         Assert.Equal([("Mayor@Davis.example", One)], from pair in await book.MembersOf(["mayor@davis.EXAMPLE", "nobody@davis.example"], Ending) select (pair.Key, pair.Value));
@@ -70,8 +68,9 @@ public sealed class AccountBookTests
     [Fact]
     public async Task Each_who_joins_by_an_address_that_others_had_before_is_another()
     {
-        await using var hub = await TestHub.Start();
-        var (book, joined) = (hub.Services.GetRequiredService<IAccountBook>(), new List<MemberId>());
+        await using var database = await KeptDatabase.New("SQLite");
+        var book = new AccountBook(database.Tables);
+        List<MemberId> joined = [];
         for (var i = 0; i < 3; i++)
         {
             joined.Add((await book.NewMembersOf(["clerk@davis.example"], Ending))["clerk@davis.example"]);
@@ -88,8 +87,7 @@ public sealed class AccountBookTests
     public async Task A_roster_of_10000_people_is_kept_and_found(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
-        var book = hub.Services.GetRequiredService<IAccountBook>();
+        var book = new AccountBook(database.Tables);
         var people = Enumerable.Range(0, 10_000).Select(i => (new MemberId($"m-{i}"), $"official-{i}@city.example")).ToList();
 
         await book.Keep(people, Ending);

@@ -4,9 +4,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
-using CalCities.Collab.Testing;
 using Dapper;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using static CalCities.Collab.Notices.NoticeAction;
 
@@ -24,27 +22,20 @@ public abstract class NoticeCorrectionContract(string kind) : IAsyncLifetime
     private readonly Dictionary<string, long> starts = new(StringComparer.Ordinal) { ["notice:corrections"] = 0 };
     private readonly List<NoticeAction[]> log = [];
     private KeptDatabase kept = null!;
-    private TestHub hub = null!;
 
-    private IHubDatabase Database => hub.Services.GetRequiredService<IHubDatabase>();
+    private IHubDatabase Database => kept.Tables;
 
     private InboxQueries Queries => new(Database);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync()
-    {
-        kept = await KeptDatabase.New(kind);
-        hub = await TestHub.Start(kept.ConnectionString);
-        await hub.Found("eq", "Environmental Quality");
-        await hub.CaughtUp();
-    }
+    public async ValueTask InitializeAsync() => kept = await KeptDatabase.New(kind);
 
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        await hub.DisposeAsync();
-        await kept.DisposeAsync();
+        if (kept is not null)
+            await kept.DisposeAsync();
     }
 
     [Fact]
@@ -149,7 +140,7 @@ public abstract class NoticeCorrectionContract(string kind) : IAsyncLifetime
         await Send(Ana);
         clock.Advance(SentNotices.Retention + TimeSpan.FromDays(daysOver));
         await Send(Ben);
-        foreach (var table in new InboxIndex(hub.Services.GetRequiredService<IEventStore>(), Database, Kinds.OfTheHub).Tables)
+        foreach (var table in new InboxIndex((IEventStore)Database, Database, Kinds.OfTheHub).Tables)
             await Database.Write((connection, transaction) => connection.ExecuteAsync($"delete from {table}", null, transaction), Cancel);
         await Project(position: 1);
         await Happen(TakeBack);

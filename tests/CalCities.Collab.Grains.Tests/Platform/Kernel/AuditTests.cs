@@ -1,6 +1,4 @@
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Testing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Kernel;
 
@@ -12,9 +10,8 @@ public sealed class AuditTests
     public async Task What_is_noted_is_read_newest_first_a_page_at_a_time_and_cut_where_it_is_too_long(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
-        var audit = hub.Services.GetRequiredService<IAudit>();
-        var queries = hub.Services.GetRequiredService<AuditQueries>();
+        var audit = new Audit(database.Tables, TestClock.Shared);
+        var queries = new AuditQueries(database.Tables);
         var before = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.ToUnixTimeMilliseconds());
 
         await audit.Note("m1", "signed-in", "by link");

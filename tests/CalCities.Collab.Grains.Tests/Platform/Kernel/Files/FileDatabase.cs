@@ -14,16 +14,13 @@ public abstract class FileDatabase(string kind) : IAsyncLifetime
 
     private KeptDatabase database = null!;
 
-    internal IHubDatabase Tables { get; private set; } = null!;
+    internal IHubDatabase Tables => database.Tables;
 
     public async ValueTask InitializeAsync()
     {
         if (kind == "PostgreSQL" && !Needs.HasPostgres)
             return;
         database = await KeptDatabase.New(kind);
-        Tables = database.Setting.File is { } file
-            ? new SqliteEventStore(file, database.Setting.StateFile!)
-            : new PostgresEventStore(database.ConnectionString);
     }
 
     /// <summary>Appends an event for each text, with that text in its body.</summary>
@@ -39,10 +36,6 @@ public abstract class FileDatabase(string kind) : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (Tables is PostgresEventStore postgres)
-            await postgres.DisposeAsync();
-        else
-            (Tables as SqliteEventStore)?.Dispose();
         if (database is not null)
             await database.DisposeAsync();
     }

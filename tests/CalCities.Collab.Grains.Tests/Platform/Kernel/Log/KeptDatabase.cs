@@ -12,6 +12,7 @@ internal sealed class KeptDatabase : IAsyncDisposable
 {
     private readonly DirectoryInfo? folder;
     private readonly PostgresFixture? postgres;
+    private IHubDatabase? tables;
 
     private KeptDatabase(string connectionString, DirectoryInfo? folder, PostgresFixture? postgres) =>
         (ConnectionString, this.folder, this.postgres, Setting) = (connectionString, folder, postgres, HubDatabaseSetting.Parse(connectionString));
@@ -21,6 +22,10 @@ internal sealed class KeptDatabase : IAsyncDisposable
     public HubDatabaseSetting Setting { get; }
 
     public DatabaseMaintenance Keeper => new(Setting, TestClock.Shared);
+
+    /// <summary>The log and the tables beside it, for a test without a host. Opened on first use.</summary>
+    public IHubDatabase Tables => tables ??=
+        Setting.File is { } file ? new SqliteEventStore(file, Setting.StateFile!) : new PostgresEventStore(ConnectionString);
 
     /// <summary>"SQLite" or "PostgreSQL", with the hub's tables.</summary>
     public static Task<KeptDatabase> New(string kind) => Make(kind, isBare: false);
@@ -86,6 +91,9 @@ internal sealed class KeptDatabase : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (tables is PostgresEventStore store)
+            await store.DisposeAsync();
+        (tables as SqliteEventStore)?.Dispose();
         folder?.Delete(recursive: true);
         if (postgres is not null)
             await postgres.DisposeAsync();
