@@ -12,42 +12,47 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Conversations;
 
 /// <summary>The guard in the real door: councils of real sizes in two committees' threads on one bill.</summary>
-public sealed class SerialMeetingGuardTests : IAsyncLifetime
+public sealed class SerialMeetingGuardTests(SharedSqliteHub shared) : IClassFixture<SharedSqliteHub>, IAsyncLifetime
 {
-    private static readonly GroupId Eq = new("eq"), Cs = new("cs");
-    private static readonly ThreadId Water = new("water"), Parks = new("parks"), Topic = new("topic");
     private static readonly Actor.Program Program = new("test");
+    private readonly OwnIds own = new();
+    private readonly BillId bill = SomeBills.Number.Id;
     private TestHub hub = null!;
-    private BillId bill;
     private int sent;
+
+    private GroupId Eq => new(own["eq"]);
+    private GroupId Cs => new(own["cs"]);
+    private ThreadId Water => new(own["water"]);
+    private ThreadId Parks => new(own["parks"]);
+    private ThreadId Topic => new(own["topic"]);
+    private string Davis => own["Davis"];
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
-        await hub.Found("eq", "Environmental Quality");
-        await hub.Found("cs", "Community Services");
-        bill = SomeBills.Number.Id;
-        await Do(bill, new BillCommand.Observe(SomeBills.Observed));
-        await City("Davis", 5);
-        await City("Long Beach", 7);
-        var staff = await hub.Join("staff", "Legislative staff", null, Duty.Staff);
+        hub = await shared.Started(empty => empty.Door.Execute(Program, bill, new("see"), new BillCommand.Observe(SomeBills.Observed)));
+        await hub.Found(Eq.Value, "Environmental Quality");
+        await hub.Found(Cs.Value, "Community Services");
+        await City(Davis, 5);
+        await City(own["Long Beach"], 7);
+        var staff = await hub.Join(own["staff"], "Legislative staff", null, Duty.Staff);
         foreach (var (thread, group, about) in new[] { (Water, Eq, (BillId?)bill), (Parks, Cs, bill), (Topic, Eq, null) })
             Assert.IsType<Outcome.Recorded>(await Send(staff, thread, new ThreadCommand.Open(group, about, "Talk", Readers.GroupOnly)));
     }
 
-    public ValueTask DisposeAsync() => hub.DisposeAsync();
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Theory]
     [InlineData("Davis", 2)]
     [InlineData("Long Beach", 3)]
     public async Task Two_of_five_and_three_of_seven_talk_and_the_next_is_held(string city, int free)
     {
-        var council = await Council(city, free + 1);
+        var council = await Council(own[city], free + 1);
         foreach (var member in council[..free])
             Assert.IsType<Outcome.Recorded>(await Say(member, Water));
 
         Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[^1], Water));
-        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Send(council[^1], new ThreadId("another"), new ThreadCommand.Open(Eq, bill, "Mine", Readers.GroupOnly)));
+        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil),
+            await Send(council[^1], new ThreadId(own["another"]), new ThreadCommand.Open(Eq, bill, "Mine", Readers.GroupOnly)));
         Assert.IsType<Outcome.Recorded>(await Say(council[0], Water));      // who takes part goes on
         Assert.IsType<Outcome.Recorded>(await Say(council[^1], Topic));     // another subject is another conversation
     }
@@ -55,8 +60,8 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact, Everyday]
     public async Task Threads_of_two_groups_on_one_bill_are_one_conversation_and_agreeing_is_taking_part()
     {
-        var council = await Council("Davis", 3);
-        var stranger = await hub.Join("stranger", "Mayor", "Ojai", Duty.None, (Eq, Role.Member), (Cs, Role.Member));
+        var council = await Council(Davis, 3);
+        var stranger = await hub.Join(own["stranger"], "Mayor", "Ojai", Duty.None, (Eq, Role.Member), (Cs, Role.Member));
         var post = await Posted(stranger, Water);
         Assert.IsType<Outcome.Recorded>(await Say(council[0], Water));
         Assert.IsType<Outcome.Recorded>(await Say(council[1], Parks));
@@ -70,9 +75,10 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     {
         for (var round = 0; round < 10; round++)
         {
-            var thread = new ThreadId($"round-{round}");
-            var council = await Council("Davis", 3);
-            Assert.IsType<Outcome.Recorded>(await Send(new MemberId("staff"), thread, new ThreadCommand.Open(Eq, null, "Round", Readers.GroupOnly)));
+            var thread = new ThreadId(own[$"round-{round}"]);
+            var council = await Council(Davis, 3);
+            Assert.IsType<Outcome.Recorded>(
+                await Send(new MemberId(own["staff"]), thread, new ThreadCommand.Open(Eq, null, "Round", Readers.GroupOnly)));
             Assert.IsType<Outcome.Recorded>(await Say(council[0], thread));
 
             var both = await Task.WhenAll(Say(council[1], thread), Say(council[2], thread));
@@ -85,16 +91,16 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task Two_may_talk_but_not_to_each_other_and_edits_are_no_way_around()
     {
-        var council = await Council("Davis", 2);
+        var council = await Council(Davis, 2);
         var first = await Posted(council[0], Water);
-        var own = await Posted(council[1], Water);
+        var second = await Posted(council[1], Water);
 
         var held = new Outcome.Refused(ThreadRefusals.AnswersFellow);
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Post(new("r1"), first, null, Stance.None, "I agree", [])));
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Post(new("r2"), null, new Quote(first, 0, 0, 3), Stance.None, "Indeed", [])));
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Agree(first)));
-        Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Edit(own, "@Council Member, Davis, yes", [council[0]])));
-        Assert.IsType<Outcome.Recorded>(await Send(council[1], Water, new ThreadCommand.Edit(own, "Water is dear", [])));
+        Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Edit(second, $"@Council Member, {Davis}, yes", [council[0]])));
+        Assert.IsType<Outcome.Recorded>(await Send(council[1], Water, new ThreadCommand.Edit(second, "Water is dear", [])));
     }
 
     [Theory]
@@ -102,9 +108,9 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [InlineData(1, false)]
     public async Task In_a_noticed_meeting_a_whole_council_may_speak_and_vote_and_in_one_that_was_not_it_is_talk(int days, bool isNoticed)
     {
-        var meeting = new MeetingId("june");
-        var chair = await hub.Join("presiding", "Mayor", "Ojai", Duty.None, (Eq, Role.Chair));
-        var council = await Council("Davis", 3);
+        var meeting = new MeetingId(own["june"]);
+        var chair = await hub.Join(own["presiding"], "Mayor", "Ojai", Duty.None, (Eq, Role.Chair));
+        var council = await Council(Davis, 3);
         await Act(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(days), new Place("City hall", "", "", "", true)));
         await Act(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Water", bill, null, [])));
         await Act(chair, new MeetingCommand.PostAgenda());
@@ -134,7 +140,7 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task A_refused_act_makes_nobody_a_participant_and_may_be_tried_again_under_its_id()
     {
-        var council = await Council("Davis", 3);
+        var council = await Council(Davis, 3);
         for (var i = 0; i < 3; i++)
             Assert.Equal(new Outcome.Refused(ThreadRefusals.EmptyBody), await Send(council[0], Water, new ThreadCommand.Post(new("p"), null, null, Stance.None, " ", []), "same"));
         Assert.Equal(new Outcome.Refused(ThreadRefusals.NoSuchPost), await Send(council[0], Water, new ThreadCommand.Agree(new("none"))));
@@ -147,10 +153,10 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task An_alternate_and_a_person_in_no_seat_of_the_council_count_by_their_council_alone()
     {
-        var council = await Council("Davis", 2);
-        var alternate = await hub.Join("alternate", "Council Member", "Davis", Duty.None, (Eq, Role.Alternate));
-        await Do(alternate, new MemberCommand.Sit(new(CityId.OfName("Davis"), LocalBody.Council)));
-        var manager = await hub.Join("manager", "City Manager", "Davis", Duty.None, (Eq, Role.Member));
+        var council = await Council(Davis, 2);
+        var alternate = await hub.Join(own["alternate"], "Council Member", Davis, Duty.None, (Eq, Role.Alternate));
+        await Do(alternate, new MemberCommand.Sit(new(CityId.OfName(Davis), LocalBody.Council)));
+        var manager = await hub.Join(own["manager"], "City Manager", Davis, Duty.None, (Eq, Role.Member));
         foreach (var member in council)
             Assert.IsType<Outcome.Recorded>(await Say(member, Water));
 
@@ -161,11 +167,11 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task Nobody_learns_by_the_guard_of_a_thread_that_they_may_not_read()
     {
-        var council = await Council("Davis", 3);
+        var council = await Council(Davis, 3);
         await Say(council[0], Water);
         await Say(council[1], Water);
-        var outsider = await hub.Join("outsider", "Council Member", "Davis", Duty.None, (new("cs"), Role.Guest));
-        await Do(outsider, new MemberCommand.Sit(new(CityId.OfName("Davis"), LocalBody.Council)));
+        var outsider = await hub.Join(own["outsider"], "Council Member", Davis, Duty.None, (Cs, Role.Guest));
+        await Do(outsider, new MemberCommand.Sit(new(CityId.OfName(Davis), LocalBody.Council)));
 
         Assert.Equal(new Outcome.Refused(ThreadRefusals.NoSuchThread), await Say(outsider, Water));
         Assert.Equal(await Say(outsider, new ThreadId("no-such")), await Say(outsider, Water));
@@ -176,13 +182,13 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     {
         await Do(Eq, new GroupCommand.SetGuard(GuardMode.Warn));
         await Do(Cs, new GroupCommand.SetGuard(GuardMode.Off));
-        var council = await Council("Davis", 4);
+        var council = await Council(Davis, 4);
         var first = await Posted(council[0], Water);
         Assert.IsType<Outcome.Recorded>(await Say(council[1], Water));
         Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityWarning), await Say(council[2], Water));
         Assert.Equal(new Outcome.Refused(ThreadRefusals.AnswersFellowWarning), await Send(council[1], Water, new ThreadCommand.Agree(first)));
 
-        var talk = ConversationId.Of(new(CityId.OfName("Davis"), LocalBody.Council), bill.Value);
+        var talk = ConversationId.Of(new(CityId.OfName(Davis), LocalBody.Council), bill.Value);
         foreach (var member in council[1..3])
             Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(member, talk, new CommandId("note"), new ConversationCommand.TakeNote()));
 
@@ -194,16 +200,17 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task The_record_lists_who_takes_part_for_that_citys_clerk_alone()
     {
-        var council = await Council("Davis", 2);
+        var council = await Council(Davis, 2);
         foreach (var member in council)
             await Say(member, Water);
         await hub.CaughtUp();
 
-        var list = await new ConversationQueries(hub.Services.GetRequiredService<Kernel.Log.IHubDatabase>()).Of(CityId.OfName("Davis"), TestContext.Current.CancellationToken);
+        var list = await new ConversationQueries(hub.Services.GetRequiredService<Kernel.Log.IHubDatabase>())
+            .Of(CityId.OfName(Davis), TestContext.Current.CancellationToken);
 
         Assert.Equal(council.ToHashSet(), list.Rows.Select(row => row.Member).ToHashSet());
         Assert.All(list.Rows, row => Assert.Equal((LocalBody.Council, bill.Value), (row.Body, row.Subject)));
-        Assert.Same(list, ConversationList.For(new(new("c"), new Standing("City Clerk", "Davis", Duty.CityClerk, [])), list));
+        Assert.Same(list, ConversationList.For(new(new("c"), new Standing("City Clerk", Davis, Duty.CityClerk, [])), list));
         Assert.Empty(ConversationList.For(new(new("c"), new Standing("City Clerk", "Ojai", Duty.CityClerk, [])), list).Rows);
         Assert.Empty(ConversationList.For(new(new("staff"), new Standing("Staff", null, Duty.Staff, [])), list).Rows);
     }
@@ -211,7 +218,7 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
     [Fact]
     public async Task Setting_a_bill_counts_the_thread_s_speakers_warns_of_a_majority_and_is_undone_with_a_wrong_bill()
     {
-        var (council, staff) = (await Council("Davis", 3), new MemberId("staff"));
+        var (council, staff) = (await Council(Davis, 3), new MemberId(own["staff"]));
         await Posted(council[0], Water);
         await Posted(council[1], Topic);
 
@@ -229,7 +236,7 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
         {
             Assert.IsType<Outcome.Recorded>(await Send(staff, Topic, new ThreadCommand.SetBill(to, isWarned)));
             await hub.CaughtUp();
-            var list = await hub.Services.GetRequiredService<ConversationQueries>().Of(CityId.OfName("Davis"), CancellationToken.None);
+            var list = await hub.Services.GetRequiredService<ConversationQueries>().Of(CityId.OfName(Davis), CancellationToken.None);
             Assert.Equal(counted, list.Rows.Count(row => row.Subject == bill.Value));
         }
     }

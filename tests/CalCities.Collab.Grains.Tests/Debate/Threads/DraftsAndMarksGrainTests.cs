@@ -1,34 +1,31 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Threads;
 
-public sealed class DraftsAndMarksGrainTests : IAsyncLifetime
+public sealed class DraftsAndMarksGrainTests(OneHub shared) : IClassFixture<OneHub>
 {
-    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-desk-");
-    private TestHub hub = null!;
+    private readonly string chair = new OwnIds()["eq-chair"];
+    private TestHub hub = shared.Hub;
 
-    private IDraftsAndMarksGrain Desk => hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-chair");
-
-    public async ValueTask InitializeAsync() => hub = await Start();
-
-    public async ValueTask DisposeAsync()
-    {
-        await hub.DisposeAsync();
-        folder.Delete(recursive: true);
-    }
+    private IDraftsAndMarksGrain Desk => hub.Grains.GetGrain<IDraftsAndMarksGrain>(chair);
 
     [Fact]
     public async Task A_draft_and_a_read_mark_are_there_after_the_host_was_started_again()
     {
         var draft = Of("bins", 1, "Half a post") with { Stance = Stance.IfAmended, InReplyTo = new("p1"), Quote = new(new("p1"), 0, 2, 5), Mentions = [new MemberId("eq-member-01")] };
-        Assert.True(await Desk.Keep(draft));
-        await Desk.MarkRead(new("bins"), Versions.UpTo(7));
-        await Desk.MarkRead(new("bins"), Versions.UpTo(12));
-        await hub.DisposeAsync();
-        hub = await Start();
+        await using var database = await KeptDatabase.New("SQLite");
+        await using (hub = await TestHub.Start(database.ConnectionString))
+        {
+            Assert.True(await Desk.Keep(draft));
+            await Desk.MarkRead(new("bins"), Versions.UpTo(7));
+            await Desk.MarkRead(new("bins"), Versions.UpTo(12));
+        }
+
+        await using var restarted = hub = await TestHub.Start(database.ConnectionString);
         Assert.Equal(Text(draft), Text(await Desk.Draft("bins")));
         Assert.Equal(12, await ReadUpTo("bins"));
         Assert.Null(await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("bins"));
@@ -104,8 +101,6 @@ public sealed class DraftsAndMarksGrainTests : IAsyncLifetime
         await Desk.MarkRead(new("one-more"), Versions.UpTo(1));
         Assert.Equal((2, 0, 1), (await ReadUpTo("t1"), await ReadUpTo("t2"), await ReadUpTo("one-more")));
     }
-
-    private Task<TestHub> Start() => TestHub.Start($"Data Source={Path.Combine(folder.FullName, "collab.db")}");
 
     private static Draft Of(string place, long revision, string text) =>
         new(place, revision, new CommandId($"c-{place}"), new PostId("p"), text, Stance.None, null, null, ImmutableArray<MemberId>.Empty);

@@ -8,28 +8,27 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>What is new to a member, and where they are mentioned.</summary>
-public sealed class UnreadTests : IAsyncLifetime
+public sealed class UnreadTests(OneHub shared) : IClassFixture<OneHub>, IAsyncLifetime
 {
-    private static readonly ThreadId Thread = new("rate-adjustments");
-    private static readonly ThreadId Quiet = new("quiet");
-
-    private TestHub hub = null!;
+    private readonly TestHub hub = shared.Hub;
+    private readonly OwnIds own = new();
     private GroupId eq;
     private MemberId davis, pacifica;
 
+    private ThreadId Thread => new(own["rate-adjustments"]);
+    private ThreadId Quiet => new(own["quiet"]);
     private ThreadQueries Queries => hub.Services.GetRequiredService<ThreadQueries>();
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
-        eq = await hub.Found("eq", "Environmental Quality");
-        davis = await hub.Join("eq-chair", "Mayor", "Davis", seats: (eq, Role.Chair));
-        pacifica = await hub.Join("eq-member-01", "Mayor", "Pacifica", seats: (eq, Role.Member));
+        eq = await hub.Found(own["eq"], "Environmental Quality");
+        davis = await hub.Join(own["eq-chair"], "Mayor", "Davis", seats: (eq, Role.Chair));
+        pacifica = await hub.Join(own["eq-member-01"], "Mayor", "Pacifica", seats: (eq, Role.Member));
         await Send(davis, Thread, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.GroupOnly));
         await Send(davis, Quiet, new ThreadCommand.Open(eq, null, "Quiet", Readers.GroupOnly));
     }
 
-    public ValueTask DisposeAsync() => hub.DisposeAsync();
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task New_posts_are_those_of_others_after_ones_mark()

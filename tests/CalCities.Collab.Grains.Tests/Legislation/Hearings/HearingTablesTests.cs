@@ -44,31 +44,37 @@ public sealed class HearingTablesTests() : LaterExtractsHub("SQLite")
         Assert.Empty(await Hearings());
     }
 
-    [Theory]
-    [InlineData("Assembly Recess", "Sen. Check-in Session")]
-    [InlineData("Asm. Check-in Session", "Senate Summer Recess")]
-    public async Task A_recess_or_check_in_is_not_a_session_and_does_not_hide_one_on_the_same_day(string assembly, string senate)
+    [Fact]
+    public async Task A_recess_or_check_in_is_not_a_session_and_does_not_hide_one_on_the_same_day()
     {
-        Write("DAILY_FILE_TBL", Item(Trees, "AF0240"), Item(Taxes, "SF0430"));
+        const string NextDay = "2026-10-08";
+        HearingId nextAssembly = new($"AFLOOR-{NextDay}"), nextSenate = new($"SFLOOR-{NextDay}");
+        Write("DAILY_FILE_TBL",
+            Item(Trees, "AF0240"), Item(Taxes, "SF0430"), Item(Trees, "AF0240", day: NextDay), Item(Taxes, "SF0430", day: NextDay));
         Write("COMMITTEE_AGENDA_TBL",
-            Agenda(Assembly, assembly), Agenda(Senate, senate), Agenda(Senate, "Senate Floor Session", "2:00 PM"));
+            Agenda(Assembly, "Assembly Recess"), Agenda(Senate, "Sen. Check-in Session"), Agenda(Senate, "Senate Floor Session", "2:00 PM"),
+            Agenda(nextAssembly, "Asm. Check-in Session"), Agenda(nextSenate, "Senate Summer Recess"),
+            Agenda(nextSenate, "Senate Floor Session", "2:00 PM"));
 
         Assert.Empty(await ImportUnknown());
-        Assert.Equal([(Senate, (TimeOnly?)new TimeOnly(14, 0))], (await Hearings()).Select(row => (row.Hearing, row.Clock)));
+        TimeOnly? two = new(14, 0);
+        Assert.Equal([(Senate, two), (nextSenate, two)], (await Hearings()).Select(row => (row.Hearing, row.Clock)));
     }
 
-    [Theory]
-    [InlineData("09:00   AM", 9)]
-    [InlineData("10 minutes prior to Session", null)]
-    [InlineData("10 minutes prior to 2 p.m. Session", null)]
-    [InlineData(" ", null)]
-    public async Task The_agendas_times_are_understood(string time, int? hour)
+    [Fact]
+    public async Task The_agendas_times_are_understood()
     {
-        Write("DAILY_FILE_TBL", Item(Trees, "AF0240"));
-        Write("COMMITTEE_AGENDA_TBL", Agenda(Assembly, "Assembly Floor Session", time));
+        (string Day, string Time, int? Hour)[] cases =
+        [
+            ("2026-10-05", "09:00   AM", 9), ("2026-10-06", "10 minutes prior to Session", null),
+            ("2026-10-07", "10 minutes prior to 2 p.m. Session", null), ("2026-10-08", " ", null),
+        ];
+        Write("DAILY_FILE_TBL", [.. cases.Select(one => Item(Trees, "AF0240", day: one.Day))]);
+        Write("COMMITTEE_AGENDA_TBL", [.. cases.Select(one => Agenda(new($"AFLOOR-{one.Day}"), "Assembly Floor Session", one.Time))]);
 
         Assert.Empty(await ImportUnknown());
-        Assert.Equal(hour, Assert.Single(await Hearings()).Clock?.Hour);
+        Assert.Equal(
+            cases.Select(one => ($"AFLOOR-{one.Day}", one.Hour)), (await Hearings()).Select(row => (row.Hearing.Value, row.Clock?.Hour)));
     }
 
     [Fact]

@@ -4,9 +4,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Accounts;
 
-public sealed class EntriesTests
+public sealed class EntriesTests(OneHub shared) : IClassFixture<OneHub>
 {
     private static readonly DateTimeOffset Noon = new(2026, 11, 23, 12, 0, 0, TimeSpan.Zero);
+
+    private readonly TestHub hub = shared.Hub;
 
     [Theory]
     [InlineData(EntryKind.Mail, 30)]
@@ -92,24 +94,23 @@ public sealed class EntriesTests
         var folder = Directory.CreateTempSubdirectory("collab-entries-");
         var connection = $"Data Source={Path.Combine(folder.FullName, "collab.db")}";
         IssuedEntry issued;
-        await using (var hub = await TestHub.Start(connection))
+        await using (var before = await TestHub.Start(connection))
         {
-            var grain = hub.Grains.GetGrain<IEntryGrain>("m1");
+            var grain = before.Grains.GetGrain<IEntryGrain>("m1");
             issued = (await grain.Issue(EntryKind.Mail, "m1"))!;
             var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => grain.Use(issued.Secret)));
             Assert.Equal(1, answers.Count(answer => answer.State == EntryState.Good));
             Assert.Equal(19, answers.Count(answer => answer.State == EntryState.Used));
         }
 
-        await using (var hub = await TestHub.Start(connection))
-            Assert.Equal(EntryState.Used, (await hub.Grains.GetGrain<IEntryGrain>("m1").Use(issued.Secret)).State);
+        await using (var after = await TestHub.Start(connection))
+            Assert.Equal(EntryState.Used, (await after.Grains.GetGrain<IEntryGrain>("m1").Use(issued.Secret)).State);
         folder.Delete(recursive: true);
     }
 
     [Fact]
     public async Task A_passkeys_challenge_is_taken_once_by_whom_it_is_for()
     {
-        await using var hub = await TestHub.Start();
         await hub.Grains.GetGrain<IChallengeGrain>("c1").Keep("m1", "state");
         Assert.Equal("state", await hub.Grains.GetGrain<IChallengeGrain>("c1").Take("m1"));
         Assert.Null(await hub.Grains.GetGrain<IChallengeGrain>("c1").Take("m1"));
@@ -119,23 +120,24 @@ public sealed class EntriesTests
         Assert.Null(await hub.Grains.GetGrain<IChallengeGrain>("c2").Take("m1"));
     }
 
-    [Theory]
-    [InlineData(4, "state")]
-    [InlineData(6, null)]
-    public async Task A_passkeys_challenge_is_good_for_five_minutes(int minutes, string? given)
+    [Fact]
+    public async Task A_passkeys_challenge_is_good_for_five_minutes()
     {
         var clock = new LaterClock();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
-        await hub.Grains.GetGrain<IChallengeGrain>("c1").Keep("", "state");
-        clock.Later = TimeSpan.FromMinutes(minutes);
+        await using var later = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        var (prompt, late) = (later.Grains.GetGrain<IChallengeGrain>("c1"), later.Grains.GetGrain<IChallengeGrain>("c2"));
+        await prompt.Keep("", "state");
+        await late.Keep("", "state");
 
-        Assert.Equal(given, await hub.Grains.GetGrain<IChallengeGrain>("c1").Take(""));
+        clock.Later = TimeSpan.FromMinutes(4);
+        Assert.Equal("state", await prompt.Take(""));
+        clock.Later = TimeSpan.FromMinutes(6);
+        Assert.Null(await late.Take(""));
     }
 
     [Fact]
     public async Task The_first_admins_link_is_taken_once_and_given_back_if_nothing_came_of_it()
     {
-        await using var hub = await TestHub.Start();
         var grain = hub.Grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key);
         var (one, other) = (await grain.Issue(), await grain.Issue());
 
@@ -165,7 +167,6 @@ public sealed class EntriesTests
     [Fact]
     public async Task A_session_that_was_given_an_end_ends_then()
     {
-        await using var hub = await TestHub.Start();
         var access = hub.Grains.GetGrain<IAccessGrain>("m1");
         var over = await access.Begin("A browser", "code from the clerk", TestClock.Now.AddSeconds(-1));
         var holds = await access.Begin("A browser", "code from the clerk", TestClock.Now.AddHours(12));

@@ -5,21 +5,20 @@ using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace CalCities.Collab.Accounts;
 
-public sealed class TokenGrainTests : IAsyncLifetime
+public sealed class TokenGrainTests(OneHub shared) : IClassFixture<OneHub>
 {
-    private readonly LaterClock clock = new();
-    private TestHub hub = null!;
-
-    public async ValueTask InitializeAsync() =>
-        hub = await TestHub.Start(configure: builder => builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock)));
+    private readonly string chair = new OwnIds()["eq-chair"];
+    private TestHub hub = shared.Hub;
 
     [Fact]
     public async Task A_token_ends_by_itself_on_its_day()
     {
+        var clock = new LaterClock();
+        await using var later = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        hub = later;
         var token = await Make("Minutes", mayWrite: true);
         var pass = await Admit(token);
 
@@ -76,7 +75,7 @@ public sealed class TokenGrainTests : IAsyncLifetime
     [Fact]
     public async Task Signing_out_everywhere_ends_the_tokens_and_the_feeds_addresses_and_ending_the_other_devices_ends_neither()
     {
-        var (access, feeds) = (hub.Grains.GetGrain<IAccessGrain>("eq-chair"), hub.Grains.GetGrain<IFeedKeyGrain>("eq-chair"));
+        var (access, feeds) = (hub.Grains.GetGrain<IAccessGrain>(chair), hub.Grains.GetGrain<IFeedKeyGrain>(chair));
         var pass = await Admit(await Make("Minutes", mayWrite: true));
         await feeds.Change("a key");
 
@@ -91,7 +90,7 @@ public sealed class TokenGrainTests : IAsyncLifetime
     [Fact]
     public async Task What_could_not_be_ended_while_the_storage_was_away_is_ended_by_pressing_again()
     {
-        var (access, feeds) = (hub.Grains.GetGrain<IAccessGrain>("eq-chair"), hub.Grains.GetGrain<IFeedKeyGrain>("eq-chair"));
+        var (access, feeds) = (hub.Grains.GetGrain<IAccessGrain>(chair), hub.Grains.GetGrain<IFeedKeyGrain>(chair));
         var (pass, token) = (await access.Begin("Chrome on Android", "link"), await Make("Minutes", mayWrite: true));
         await feeds.Change("a key");
         await using var storage = await hub.Services.GetRequiredService<StateSource>().Connections.OpenConnectionAsync(TestContext.Current.CancellationToken);
@@ -146,16 +145,15 @@ public sealed class TokenGrainTests : IAsyncLifetime
     [Fact]
     public async Task The_door_takes_no_command_by_a_token_that_reads()
     {
-        await hub.Join("eq-chair", "Mayor", "Davis");
+        await hub.Join(chair, "Mayor", "Davis");
         var read = await Admit(await Make("Agenda screen", mayWrite: false));
         var command = new GroupCommand.VacateSeat(new MemberId("x"));
 
-        Assert.Equal(new Outcome.Refused(KernelRefusals.TokenReadsOnly), await hub.Door.Execute(new Caller(new MemberId("eq-chair"), read), new GroupId("eq"), new("c1"), command, TestContext.Current.CancellationToken));
+        Assert.Equal(new Outcome.Refused(KernelRefusals.TokenReadsOnly), await hub.Door.Execute(
+            new Caller(new MemberId(chair), read), new GroupId("eq"), new("c1"), command, TestContext.Current.CancellationToken));
     }
 
-    public ValueTask DisposeAsync() => hub.DisposeAsync();
-
-    private ITokenGrain Grain => hub.Grains.GetGrain<ITokenGrain>("eq-chair");
+    private ITokenGrain Grain => hub.Grains.GetGrain<ITokenGrain>(chair);
 
     private async Task<TokenText> Make(string name, bool mayWrite)
     {
@@ -166,5 +164,5 @@ public sealed class TokenGrainTests : IAsyncLifetime
 
     private async Task<string> Admit(TokenText token) => Assert.IsType<string>(await Grain.Admit(token.Id, token.Secret));
 
-    private Task<PassState> StateOf(string pass) => hub.Grains.GetGrain<IAccessGrain>("eq-chair").StateOf(pass);
+    private Task<PassState> StateOf(string pass) => hub.Grains.GetGrain<IAccessGrain>(chair).StateOf(pass);
 }

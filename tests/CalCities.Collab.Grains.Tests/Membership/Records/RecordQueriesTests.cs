@@ -15,16 +15,26 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Records;
 
 /// <summary>The lists behind records, the audit and programs, on both databases.</summary>
-public abstract class RecordQueriesContract(string database) : IAsyncLifetime
+public abstract class RecordQueriesContract(SharedHub shared) : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq");
-    private KeptDatabase kept = null!;
+    private KeptDatabase? kept;
     private TestHub hub = null!;
 
-    public async ValueTask InitializeAsync()
+    public async ValueTask InitializeAsync() => hub = await shared.Started(Fill);
+
+    /// <summary>For a test that changes the people and threads that the others read.</summary>
+    private async Task UseOwnHub()
     {
-        kept = await KeptDatabase.New(database);
-        hub = await TestHub.Start(kept.ConnectionString);
+        var database = await KeptDatabase.New(shared.Kind);
+        var own = await TestHub.Start(database.ConnectionString);
+        kept = database;
+        await Fill(own);
+    }
+
+    private async Task Fill(TestHub empty)
+    {
+        hub = empty;
         await hub.Found("eq", "Environmental Quality");
         await hub.Join("davis", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         await hub.Join("woodland", "Council Member", "Woodland", Duty.None, (Eq, Role.Member));
@@ -50,6 +60,7 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     [Fact]
     public async Task What_someone_reported_or_answered_for_a_city_stays_its_own_when_they_leave_it()
     {
+        await UseOwnHub();
         var (bill, hearing) = (SomeBills.Number.Id, HearingId.Of("CX15", California.Day(TestClock.Now)));
         await Do(bill, new BillCommand.Observe(SomeBills.Observed));
         await Do(hearing, new HearingCommand.Observe("", null, [new(bill, null, HearingStanding.Set, null)]));
@@ -68,6 +79,7 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     [Fact]
     public async Task A_renamed_citys_streams_people_and_names_are_those_of_its_id_and_not_of_another_that_takes_its_name()
     {
+        await UseOwnHub();
         CityId davis = new("davis"), later = new("davis-again");
         await Do(davis, new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
         await Do(davis, new CityCommand.Rename("Putah Creek"));
@@ -109,11 +121,14 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     [Fact]
     public async Task A_long_stream_is_read_to_its_end()
     {
-        for (var i = 0; i < 205; i++)
-            await Act("davis", "t1", new ThreadCommand.Post(new($"p{i}"), null, null, Stance.None, $"{i}", []));
+        await hub.Join("chico", "Mayor", "Chico", Duty.None, (Eq, Role.Member));
+        await Act("chico", "long", new ThreadCommand.Open(Eq, null, "Long", Readers.GroupOnly));
+        for (var i = 0; i < 207; i++)
+            await Act("chico", "long", new ThreadCommand.Post(new($"p{i}"), null, null, Stance.None, $"{i}", []));
         var records = hub.Services.GetRequiredService<RecordQueries>();
 
-        Assert.Equal(Enumerable.Range(1, 208), await records.Events(new ThreadId("t1").Stream, await records.Head(Cancel), Cancel).Select(kept => (int)kept.Recorded.Version).ToListAsync(Cancel));
+        Assert.Equal(Enumerable.Range(1, 208), await records.Events(new ThreadId("long").Stream, await records.Head(Cancel), Cancel)
+            .Select(kept => (int)kept.Recorded.Version).ToListAsync(Cancel));
     }
 
     [Fact]
@@ -128,6 +143,7 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     [Fact]
     public async Task A_page_of_threads_holds_what_its_viewer_may_read_and_passes_the_rest_over()
     {
+        await UseOwnHub();
         for (var i = 0; i < 210; i++)
             await Act("davis", $"own-{i}", new ThreadCommand.Open(Eq, null, $"Own {i}", Readers.GroupOnly));
         await hub.CaughtUp();
@@ -153,10 +169,10 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (hub is not null)
-            await hub.DisposeAsync();
-        if (kept is not null)
-            await kept.DisposeAsync();
+        if (kept is null)
+            return;
+        await hub.DisposeAsync();
+        await kept.DisposeAsync();
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -172,6 +188,6 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(new MemberId(member), to, new($"act-{made++}"), command, Cancel));
 }
 
-public sealed class SqliteRecordQueriesTests() : RecordQueriesContract("SQLite");
+public sealed class SqliteRecordQueriesTests(SharedSqliteHub shared) : RecordQueriesContract(shared), IClassFixture<SharedSqliteHub>;
 
-public sealed class PostgresRecordQueriesTests() : RecordQueriesContract("PostgreSQL");
+public sealed class PostgresRecordQueriesTests(SharedPostgresHub shared) : RecordQueriesContract(shared), IClassFixture<SharedPostgresHub>;

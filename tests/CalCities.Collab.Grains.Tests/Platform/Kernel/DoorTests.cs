@@ -9,14 +9,12 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Grains.Tests.Kernel;
 
-public sealed class DoorTests : IAsyncLifetime
+public sealed class DoorTests(OneHub shared) : IClassFixture<OneHub>
 {
-    private static readonly NotebookId Notebook = new("n1");
-    private TestHub hub = null!;
+    private readonly TestHub hub = shared.Hub;
+    private readonly OwnIds own = new();
 
-    public async ValueTask InitializeAsync() => hub = await TestHub.Start();
-
-    public ValueTask DisposeAsync() => hub.DisposeAsync();
+    private NotebookId Notebook => new(own["notebook"]);
 
     [Fact]
     public async Task Someone_without_an_account_is_refused()
@@ -28,7 +26,7 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task A_browser_that_was_signed_out_is_refused_at_its_next_command_and_the_others_go_on()
     {
-        var member = await hub.Join("eq-chair", "Mayor", "Davis");
+        var member = await hub.Join(own["eq-chair"], "Mayor", "Davis");
         var access = hub.Grains.GetGrain<IAccessGrain>(member.Value);
         var (phone, desk) = (await access.Begin("Chrome on Android", "link"), await access.Begin("Firefox on Windows", "passkey"));
         Assert.IsType<Outcome.Recorded>(await Send(phone, "c1"));
@@ -49,7 +47,7 @@ public sealed class DoorTests : IAsyncLifetime
     [InlineData("unprintable\u0001")]
     public async Task A_command_id_that_only_the_hub_may_make_or_nobody_is_refused(string id)
     {
-        var member = await hub.Join("eq-chair", "Mayor", "Davis");
+        var member = await hub.Join(own["eq-chair"], "Mayor", "Davis");
 
         Assert.Equal(new Outcome.Refused(KernelRefusals.BadCommandId), await Write(member, id));
     }
@@ -57,8 +55,8 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task Nobody_takes_another_persons_outcome_with_their_id()
     {
-        var first = await hub.Join("eq-chair", "Mayor", "Davis");
-        var second = await hub.Join("eq-member-01", "Mayor", "Arcata");
+        var first = await hub.Join(own["eq-chair"], "Mayor", "Davis");
+        var second = await hub.Join(own["eq-member-01"], "Mayor", "Arcata");
 
         Assert.Equal(1, Assert.IsType<Outcome.Recorded>(await Write(first, "same")).Version);
         Assert.Equal(2, Assert.IsType<Outcome.Recorded>(await Write(second, "same")).Version);
@@ -70,7 +68,7 @@ public sealed class DoorTests : IAsyncLifetime
     [InlineData("a/b")]
     public async Task A_stream_that_can_not_be_is_refused(string key)
     {
-        var member = await hub.Join("eq-chair", "Mayor", "Davis");
+        var member = await hub.Join(own["eq-chair"], "Mayor", "Davis");
 
         Assert.Equal(new Outcome.Refused(KernelRefusals.UnknownCommand), await hub.Door.Execute(member, new NotebookId(key), new("c1"), new NotebookCommand.Shut()));
     }
@@ -78,8 +76,8 @@ public sealed class DoorTests : IAsyncLifetime
     [Fact]
     public async Task A_seat_that_a_group_fills_becomes_the_members_standing()
     {
-        var group = await hub.Found("eq", "Environmental Quality");
-        var member = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (group, Role.Chair));
+        var group = await hub.Found(own["eq"], "Environmental Quality");
+        var member = await hub.Join(own["eq-chair"], "Mayor", "Davis", Duty.None, (group, Role.Chair));
         var fact = await hub.Grains.GetGrain<IMemberGrain>(member.Value).Tell();
 
         var standing = Assert.IsType<MemberFact>(fact.Fact).Standing;
@@ -87,16 +85,18 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Whoever_sends_too_much_in_a_minute_is_refused_and_nothing_of_it_is_recorded()
+    public async Task Whoever_sends_too_much_in_a_minute_is_refused_and_nothing_of_it_is_recorded_and_others_are_not_refused()
     {
         await using var slow = await TestHub.Start(settings: ("Limits:OrdinaryPerMinute", "2"));
         var member = await slow.Join("eq-chair", "Mayor", "Davis");
-        Task<Outcome> Send(string id) => slow.Door.Execute(member, Notebook, new(id), new NotebookCommand.Write("a line"));
+        var other = await slow.Join("eq-member-01", "Mayor", "Arcata");
+        Task<Outcome> Send(MemberId by, string id) => slow.Door.Execute(by, Notebook, new(id), new NotebookCommand.Write("a line"));
 
-        Assert.IsType<Outcome.Recorded>(await Send("c1"));
-        Assert.IsType<Outcome.Recorded>(await Send("c2"));
-        Assert.Equal(new Outcome.Refused(KernelRefusals.TooFast), await Send("c3"));
+        Assert.IsType<Outcome.Recorded>(await Send(member, "c1"));
+        Assert.IsType<Outcome.Recorded>(await Send(member, "c2"));
+        Assert.Equal(new Outcome.Refused(KernelRefusals.TooFast), await Send(member, "c3"));
         Assert.Equal(2, (await slow.Grains.GetGrain<INotebookGrain>(Notebook.Value).Tell()).Version);
+        Assert.IsType<Outcome.Recorded>(await Send(other, "c1"));
     }
 
     [Fact]
@@ -130,20 +130,6 @@ public sealed class DoorTests : IAsyncLifetime
 
         Task<Outcome> Send(string guest, string id) =>
             door.Execute<NotebookCommand>(new Actor.Guest(guest, Notebook.Stream), new(id), new NotebookCommand.Write("a line"));
-    }
-
-    [Fact]
-    public async Task Who_sends_more_than_a_minute_allows_is_refused_and_others_are_not()
-    {
-        await using var strict = await TestHub.Start(settings: [("Limits:OrdinaryPerMinute", "1"), ("Limits:WritingPerMinute", "1")]);
-        var quick = await strict.Join("eq-chair", "Mayor", "Davis");
-        var other = await strict.Join("eq-member-01", "Mayor", "Arcata");
-
-        Assert.IsType<Outcome.Recorded>(await Send(quick, "c1"));
-        Assert.Equal(new Outcome.Refused(KernelRefusals.TooFast), await Send(quick, "c2"));
-        Assert.IsType<Outcome.Recorded>(await Send(other, "c1"));
-
-        Task<Outcome> Send(MemberId member, string id) => strict.Door.Execute(member, Notebook, new(id), new NotebookCommand.Write("a line"));
     }
 
     private Task<Outcome> Write(MemberId member, string id) => hub.Door.Execute(member, Notebook, new(id), new NotebookCommand.Write("a line"));

@@ -7,21 +7,27 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Grains.Tests.Kernel;
 
-public sealed class EventSourcedGrainTests : IAsyncLifetime
+public sealed class EventSourcedGrainTests(EventSourcedGrainTests.FaultyHub shared)
+    : IClassFixture<EventSourcedGrainTests.FaultyHub>, IAsyncLifetime
 {
     private static readonly Actor.Program Program = new("test");
-    private static readonly NotebookId Notebook = new("n1");
 
-    private TestHub hub = null!;
-    private FaultyStore store = null!;
+    private readonly TestHub hub = shared.Hub;
+    private readonly FaultyStore store = (FaultyStore)shared.Hub.Services.GetRequiredService<IEventStore>();
+    private int earlierAppends;
+    private long earlierEvents;
 
+    private NotebookId Notebook { get; } = new(new OwnIds()["notebook"]);
+
+    /// <summary>Appends and positions are counted, so none that an earlier test caused may be still to come.</summary>
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: builder => FaultyStore.Break(builder));
-        store = (FaultyStore)hub.Services.GetRequiredService<IEventStore>();
+        (store.Gate, store.Plan) = (null, _ => Fault.None);
+        await hub.CaughtUp();
+        (earlierAppends, earlierEvents) = (store.Appends, await store.Head());
     }
 
-    public ValueTask DisposeAsync() => hub.DisposeAsync();
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task What_many_write_at_once_is_each_recorded_once_without_a_gap()
@@ -30,7 +36,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
 
         Assert.Equal(Enumerable.Range(1, 400).Select(v => (long)v), outcomes.Cast<Outcome.Recorded>().Select(r => r.Version).Order());
         Assert.Equal(Enumerable.Range(0, 400).Select(i => $"line {i}").Order(StringComparer.Ordinal), (await Lines()).Order(StringComparer.Ordinal));
-        Assert.True(store.Appends < 400, "Commands that came during an append went in the next one together.");
+        Assert.True(store.Appends - earlierAppends < 400, "Commands that came during an append went in the next one together.");
     }
 
     [Fact]
@@ -39,7 +45,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         var first = await Write("c1", "one", "two");
         var again = await Write("c1", "one", "two");
 
-        Assert.Equal(new Outcome.Recorded(2, 2), first);
+        Assert.Equal(RecordedAt(2), first);
         Assert.Equal(first, again);
         Assert.Equal(["one", "two"], await Lines());
     }
@@ -94,7 +100,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         var both = Task.WhenAll(Write("c1", "one"), Write("c1", "one"));
         hold.SetResult();
 
-        Assert.Equal([new Outcome.Recorded(1, 1), new Outcome.Recorded(1, 1)], await both);
+        Assert.Equal([RecordedAt(1), RecordedAt(1)], await both);
         Assert.Equal(["one"], await Lines());
     }
 
@@ -105,7 +111,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         await grain.Tell();   // calls that wait for it to begin may come in another order
         var hold = new TaskCompletionSource();
         store.Gate = hold.Task;
-        store.Plan = number => number == 1 ? Fault.BeforeCommit : Fault.None;
+        store.Plan = number => number - earlierAppends == 1 ? Fault.BeforeCommit : Fault.None;
         var shut = grain.Execute(new("shut"), new NotebookCommand.Shut(), Program, []);
         var refused = grain.Execute(new("late"), new NotebookCommand.Write("too late"), Program, []);
         var against = grain.Against(new("late"), new NotebookCommand.Write("too late"), Program, []);
@@ -115,7 +121,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
 
         Assert.Equal([new Outcome.Unknown(), new Outcome.Unknown(), new Outcome.Unknown()], await Task.WhenAll(shut, refused, against!));
         store.Gate = null;
-        Assert.Equal(new Outcome.Recorded(1, 1), await Write("late", "in time after all"));
+        Assert.Equal(RecordedAt(1), await Write("late", "in time after all"));
     }
 
     [Theory]
@@ -123,7 +129,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
     [InlineData(Fault.AfterCommit)]
     public async Task When_the_line_to_the_database_breaks_everything_is_still_recorded_exactly_once(Fault fault)
     {
-        store.Plan = number => number is 2 or 5 ? fault : Fault.None;
+        store.Plan = number => number - earlierAppends is 2 or 5 ? fault : Fault.None;
         var outcomes = await Task.WhenAll(Enumerable.Range(0, 200).Select(i => Write($"c{i}", $"line {i}")));
 
         Assert.All(outcomes, outcome => Assert.IsType<Outcome.Recorded>(outcome));
@@ -136,7 +142,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         await Write("c1", "one");
 
         Assert.Equal(new Outcome.Unknown(), await hub.Door.Execute(Program, Notebook, new("blot"), new NotebookCommand.Blot()));
-        Assert.Equal(new Outcome.Recorded(2, 2), await Write("c2", "two"));
+        Assert.Equal(RecordedAt(2), await Write("c2", "two"));
         Assert.Equal(["one", "two"], await Lines());
     }
 
@@ -145,9 +151,9 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
     {
         await Write("c1", "one");
         var overtaking = new NewEvent("notebooks.wrote.v1", """{"line":"from elsewhere"}""", new("other"), 0, new byte[32], new ActorName(null, "other"), DateTimeOffset.UnixEpoch);
-        Assert.Equal([2L], await store.Append([new StreamAppend(Notebook.Stream, 1, [overtaking])]));
+        Assert.Equal([earlierEvents + 2], await store.Append([new StreamAppend(Notebook.Stream, 1, [overtaking])]));
 
-        Assert.Equal(new Outcome.Recorded(3, 3), await Write("c2", "two"));
+        Assert.Equal(RecordedAt(3), await Write("c2", "two"));
         Assert.Equal(["one", "from elsewhere", "two"], await Lines());
     }
 
@@ -162,7 +168,7 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
 
         Assert.Equal(new KnownFact(Notebook.Stream, 1_000, new NotebookFact(1_000)), before);
         Assert.Equal(before, after);
-        Assert.Equal(new Outcome.Recorded(1_001, 1_001), await Write("next", "one more"));
+        Assert.Equal(RecordedAt(1_001), await Write("next", "one more"));
     }
 
     [Fact]
@@ -187,8 +193,10 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         await hub.Door.Execute(Program, Notebook, new("shut"), new NotebookCommand.Shut());
         await hub.CaughtUp();
 
-        Assert.Equal(["n1 was shut"], await Lines(new NotebookId("n1-copy")));
+        Assert.Equal([$"{Notebook.Value} was shut"], await Lines(new NotebookId($"{Notebook.Value}-copy")));
     }
+
+    private Outcome.Recorded RecordedAt(long version) => new(version, earlierEvents + version);
 
     private Task<Outcome> Write(string id, params ImmutableArray<string> lines) =>
         hub.Door.Execute(Program, Notebook, new(id), new NotebookCommand.Write(lines));
@@ -202,5 +210,14 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
             foreach (var recorded in page.Events)
                 (view, version) = (NotebookView.Fold(view, recorded), recorded.Version);
         return [.. view.Lines];
+    }
+
+    public sealed class FaultyHub : IAsyncLifetime
+    {
+        public TestHub Hub { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Hub = await TestHub.Start(configure: builder => FaultyStore.Break(builder));
+
+        public ValueTask DisposeAsync() => Hub.DisposeAsync();
     }
 }

@@ -9,27 +9,25 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Mail;
 
-public abstract class MailContract(string kind) : IAsyncLifetime
+public abstract class MailContract(SharedHub shared) : IAsyncLifetime
 {
     private readonly FakeTimeProvider clock = new(TestClock.Now);
     private readonly MailServer server = new();
-    private KeptDatabase database = null!;
     private TestHub hub = null!;
 
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        database = await KeptDatabase.New(kind);
-        hub = await TestHub.Start(database.ConnectionString); // without a mail server: its own sender leaves alone what waits
+        hub = await shared.Started(); // without a mail server: its own sender leaves alone what waits
+        await using var connection = await hub.Services.GetRequiredService<StateSource>().Connections.OpenConnectionAsync(Ending);
+        await connection.ExecuteAsync("delete from outbox");
     }
 
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
         await server.DisposeAsync();
-        await hub.DisposeAsync();
-        await database.DisposeAsync();
     }
 
     [Fact]
@@ -290,7 +288,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     [Fact]
     public async Task A_hub_sends_by_itself()
     {
-        await using var own = await KeptDatabase.New(kind);
+        await using var own = await KeptDatabase.New(shared.Kind);
         await using var sending = await TestHub.Start(own.ConnectionString, settings: server.Settings);
         await sending.Services.GetRequiredService<IOutbox>().Send(new(new("m-1"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
 
@@ -346,6 +344,6 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     }
 }
 
-public sealed class SqliteMailTests() : MailContract("SQLite");
+public sealed class SqliteMailTests(SharedSqliteHub shared) : MailContract(shared), IClassFixture<SharedSqliteHub>;
 
-public sealed class PostgresMailTests() : MailContract("PostgreSQL");
+public sealed class PostgresMailTests(SharedPostgresHub shared) : MailContract(shared), IClassFixture<SharedPostgresHub>;

@@ -1,0 +1,41 @@
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Testing;
+
+namespace CalCities.Collab;
+
+public sealed class SharedSqliteHub() : SharedHub("SQLite");
+
+public sealed class SharedPostgresHub() : SharedHub("PostgreSQL");
+
+/// <summary>Like <see cref="OneHub"/>, for a contract that runs on both databases.</summary>
+public abstract class SharedHub(string kind) : IAsyncLifetime
+{
+    private KeptDatabase? database;
+    private TestHub? hub;
+
+    public string Kind => kind;
+
+    /// <summary>The first test starts it, since only a test can be skipped where there is no PostgreSQL.</summary>
+    /// <param name="fill">Runs once, on the new hub.</param>
+    public async Task<TestHub> Started(Func<TestHub, Task>? fill = null)
+    {
+        if (hub is not null)
+            return hub;
+        database ??= await KeptDatabase.New(kind);
+        hub = await TestHub.Start(database.ConnectionString);
+        if (fill is not null)
+            await fill(hub);
+        return hub;
+    }
+
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
+
+    public async ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        if (hub is not null)
+            await hub.DisposeAsync();
+        if (database is not null)
+            await database.DisposeAsync();
+    }
+}
