@@ -81,7 +81,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task The_thread_last_written_in_stands_first()
     {
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
@@ -126,7 +126,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         Assert.False(Assert.Single((await Queries.Of(Eq)).Rows).IsClosed);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_list_shows_a_viewer_the_threads_that_they_may_read()
     {
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
@@ -164,7 +164,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
             new Dictionary<MemberId, string> { [chair] = "Mayor, Davis", [new("staff")] = "Legislative Advocate" },
             await Queries.Names([chair, new("staff"), new("nobody"), chair]));
 
-    [Fact]
+    [SqliteFact]
     public async Task A_post_sent_twice_with_its_id_is_posted_once()
     {
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
@@ -177,7 +177,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         Assert.Equal(1, Assert.Single((await Queries.Of(Eq)).Rows).Posts);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task A_mention_is_judged_by_the_standing_of_the_person_mentioned()
     {
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");

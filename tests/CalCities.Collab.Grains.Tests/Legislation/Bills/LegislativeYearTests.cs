@@ -104,7 +104,7 @@ public abstract class LegislativeYearContract : IAsyncLifetime
         Assert.Equal((1, true), (lamps.Total, lamps.IsOfOtherSessions));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Lists_say_of_real_bills_what_their_histories_do()
     {
         var (early, later) = (Repository.Shared("data", "pubinfo_20250310"), Repository.Shared("data", "pubinfo_later_sb275"));

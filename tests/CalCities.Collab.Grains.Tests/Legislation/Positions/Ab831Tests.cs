@@ -22,9 +22,10 @@ public sealed class Ab831Tests
             return;
         }
 
+        using var earlyBill = OnlyAb831(early);
         await using var hub = await TestHub.Start();
         var staff = await hub.Join("staff", "Legislative staff", null, Duty.Staff);
-        await BillImport.Of(hub.Services).Run(early);
+        await BillImport.Of(hub.Services).Run(earlyBill.Path);
         Assert.IsType<Outcome.Recorded>(await Send(new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Watch, "", ""), "Existing policy on gaming compacts")));
         Assert.Equal(Freshness.Fresh, (await OfIt()).FreshnessOn((await Bill()).Prints));
 
@@ -45,5 +46,18 @@ public sealed class Ab831Tests
         async Task<PositionView> OfIt() => (await hub.Grains.GetGrain<IPositionGrain>(Ab831.Value).ReadAfter(0)).Events.Aggregate(PositionView.Nothing, PositionView.Fold);
 
         async Task<BillView> Bill() => (await hub.Grains.GetGrain<IBillGrain>(Ab831.Value).ReadAfter(0)).Events.Aggregate(BillView.Unknown, BillView.Fold);
+    }
+
+    /// <summary>The extract without its 2,545 other bills, which the tests of imports bring in.</summary>
+    private static ExtractFolder OnlyAb831(string real)
+    {
+        var extract = new ExtractFolder();
+        foreach (var file in Directory.GetFiles(extract.Path))
+            File.Delete(file);
+        foreach (var file in Directory.GetFiles(real))
+            File.WriteAllBytes(Path.Combine(extract.Path, Path.GetFileName(file)), File.ReadAllBytes(file));
+        foreach (var table in Directory.GetFiles(extract.Path, "BILL_*.dat"))
+            File.WriteAllLines(table, File.ReadAllLines(table).Where(row => row.Contains("AB831", StringComparison.Ordinal)));
+        return extract;
     }
 }

@@ -550,7 +550,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         async Task<int> Asked(MemberId who) => (await asked.Of(who, Soon.AddHours(-1), Cancel)).Rows.Length;
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Whose_seat_is_given_or_ended_hears_of_it_and_whoever_acts_on_themselves_does_not()
     {
         await Do(oakland, Ps, new GroupCommand.VacateSeat(oakland), Refused: true);
@@ -564,7 +564,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             ], (await Of(oakland)).Select(row => row.Notice.Sentence));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Whoever_loses_the_right_to_read_a_thread_finds_nothing_of_it_any_more()
     {
         await Do(chair, Rates, new ThreadCommand.Open(Eq, null, "Rates", Readers.GroupOnly));
@@ -608,7 +608,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal((0, null), (findings.Faults, findings.FirstFault));
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task What_was_read_stays_read_and_marks_never_go_back()
     {
         var inbox = hub!.Grains.GetGrain<IInboxGrain>(member.Value);
@@ -644,7 +644,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Single((await hub.Services.GetRequiredService<ThreadQueries>().MentionsOf(clerk)).Rows);
     }
 
-    [Fact]
+    [SqliteFact]
     public async Task Marks_of_more_than_the_inbox_shows_are_forgotten_the_oldest_first()
     {
         var inbox = hub!.Grains.GetGrain<IInboxGrain>(member.Value);
