@@ -1,5 +1,8 @@
+using System.Security.Cryptography;
+using System.Text;
 using Bunit;
 using Bunit.TestDoubles;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
@@ -14,17 +17,25 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab;
 
 /// <summary>Live pages over a real hub: its log, its grains and its lists.</summary>
-public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
+/// <param name="shared">The hub of the whole class. Without it, or with <see cref="OwnHubAttribute"/>, a test starts its own.</param>
+public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncLifetime
 {
     protected static readonly TimeSpan Patience = Effort.Patience;
 
+    private readonly TestHub? sharedHub = OwnHubAttribute.IsOnThisTest ? null : shared?.Hub;
     private BunitAuthorizationContext signedIn = null!;
 
     protected TestHub Hub { get; private set; } = null!;
 
+    protected OwnIds Own { get; } = new();
+
+    /// <summary>A bill that no other test on the hub has: AB 9001 on a test's own hub, and another number on a shared one.</summary>
+    protected BillObservation OwnBill { get; private set; } = null!;
+
     public async ValueTask InitializeAsync()
     {
-        Hub = await TestHub.Start();
+        Hub = sharedHub ?? await TestHub.Start();
+        OwnBill = sharedHub is null ? SomeBills.Observed : OwnBills.Next();
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TestClock.Shared);
@@ -43,7 +54,8 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         await DisposeComponentsAsync();
         await Services.GetRequiredService<LiveTopics>().Stop();
         await base.DisposeAsync();
-        await Hub.DisposeAsync();
+        if (sharedHub is null)
+            await Hub.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
@@ -52,7 +64,7 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
     {
     }
 
-    /// <summary>What the hub holds before a test.</summary>
+    /// <summary>What the hub holds before a test. It runs before each test, also on a shared hub.</summary>
     protected abstract Task Begin();
 
     protected Task SignIn(MemberId member) => Hub.SignIn(signedIn, member);
@@ -64,6 +76,14 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
     protected async Task Do<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command)
         where TCommand : class, ICommand =>
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(new Actor.Program("test"), to, new CommandId(Guid.NewGuid().ToString("N")), command, Xunit.TestContext.Current.CancellationToken));
+
+    /// <summary>The same for what all tests on a hub have in common: like Found and Join, it does nothing the second time.</summary>
+    protected async Task DoOnce<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(Kinds.OfTheHub.NameOf(command) + Kinds.Write(command)));
+        var id = new CommandId(Convert.ToHexStringLower(hash)[..32]);
+        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(new Actor.Program("test"), to, id, command));
+    }
 
     protected static Task Shows<T>(IRenderedComponent<T> page, string selector, params string[] texts) where T : IComponent =>
         page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal), Patience);

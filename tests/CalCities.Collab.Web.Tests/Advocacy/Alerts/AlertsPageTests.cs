@@ -13,11 +13,12 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Alerts;
 
 /// <summary>From staff's form to the answer of whoever was asked, on a real hub.</summary>
-public sealed class AlertsPageTests : PagesOnAHub
+public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
     private readonly LaterClock clock = new();
     private MemberId staff, davis, ojai;
+
+    private BillId Bill => OwnBill.Number.Id;
 
     protected override void Exchange(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock);
 
@@ -30,7 +31,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         davis = await Hub.Join("davis", "Mayor", "Davis");
         ojai = await Hub.Join("ojai", "Mayor", "Ojai");
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Bill, new BillCommand.Observe(OwnBill));
         await Act(staff, PositionId.Of(Bill), new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Support, "", ""), "Urban forests, p. 4"));
         await Hub.CaughtUp();   // the form lists divisions
     }
@@ -47,7 +48,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Shows(page, "fieldset + p", "This goes to 2 people.");
     }
 
-    [Fact, Everyday]
+    [Fact, Everyday, OwnHub]
     public async Task Staff_ask_a_division_whoever_is_asked_answers_and_staff_see_it_by_division()
     {
         await SignIn(staff);
@@ -83,7 +84,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Shows(today, ".to-dos");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Of_a_group_its_guests_its_clerk_and_officials_of_cities_that_left_the_league_are_not_asked()
     {
         var eq = await Hub.Found("eq", "Environmental Quality");
@@ -101,7 +102,7 @@ public sealed class AlertsPageTests : PagesOnAHub
     }
 
     /// <summary>The list is one for all of the member's pages, and no notice comes when a deadline passes.</summary>
-    [Fact]
+    [Fact, OwnHub]
     public async Task After_the_deadline_Today_asks_no_more()
     {
         await Act(staff, AlertId.Of(Bill), new AlertCommand.Call("Call your senator.", clock.GetUtcNow().AddDays(3), ["Davis"], [new(davis, "Sacramento Valley")]));
@@ -119,10 +120,11 @@ public sealed class AlertsPageTests : PagesOnAHub
     [Fact]
     public async Task Nobody_is_asked_while_the_position_is_stale_and_the_form_says_what_would_work()
     {
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed with
+        await Do(Bill, new BillCommand.Observe(OwnBill with
         {
-            AsOf = SomeBills.Observed.AsOf.AddDays(30),
-            Versions = [new BillVersion("20250AB900198AMD", 98, new(2025, 4, 2), "Amended Assembly", "Street trees: grants.", "Majority", false, true, false, false, false), .. SomeBills.Observed.Versions!.Value],
+            AsOf = OwnBill.AsOf.AddDays(30),
+            Versions = [new BillVersion("20250AB900198AMD", 98, new(2025, 4, 2), "Amended Assembly", "Street trees: grants.",
+                "Majority", false, true, false, false, false), .. OwnBill.Versions!.Value],
         }));
         await SignIn(staff);
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
@@ -160,8 +162,8 @@ public sealed class AlertsPageTests : PagesOnAHub
     private async Task Register(string name, string county, GroupId division)
     {
         var city = CityId.OfName(name);
-        await Do(city, new CityCommand.Register(name, county, division));
-        await Do(city, new CityCommand.Admit(new(2020, 1, 1)));
+        await DoOnce(city, new CityCommand.Register(name, county, division));
+        await DoOnce(city, new CityCommand.Admit(new(2020, 1, 1)));
     }
 
     private async Task Act<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>

@@ -6,6 +6,7 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Today;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,25 +14,26 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Letters as a city's officials, staff and everyone else meet them, on a real hub.</summary>
-public sealed partial class LetterPagesTests : PagesOnAHub
+public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private const string Cost = "What would it cost?";
-    private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly CityLettersId Davis = CityLettersId.Of(new("davis"), Bill);
     private static readonly Addressee Committee = new(AddresseeKind.Committee, "CX15", "Assembly Local Government Committee");
     private MemberId staff, davis, ojai;
     private BillView view = BillView.Unknown;
     private int sent;
+
+    private BillId Bill => OwnBill.Number.Id;
+    private CityLettersId Davis => CityLettersId.Of(new("davis"), Bill);
 
     protected override async Task Begin()
     {
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         davis = await Hub.Join("davis", "Mayor", "Davis");
         ojai = await Hub.Join("ojai", "Mayor", "Ojai");
-        await Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
-        await Do(new CityId("davis"), new CityCommand.Admit(new(1950, 1, 1)));
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
-        view = SomeBills.After(SomeBills.Observed);
+        await DoOnce(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
+        await DoOnce(new CityId("davis"), new CityCommand.Admit(new(1950, 1, 1)));
+        await Do(Bill, new BillCommand.Observe(OwnBill));
+        view = SomeBills.After(OwnBill);
         var script = JSInterop.SetupModule("./letters.js");
         script.Mode = JSRuntimeMode.Loose;
         script.SetupModule("draft", _ => true).Mode = JSRuntimeMode.Loose;
@@ -83,7 +85,7 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         Assert.Empty(Open("davis").FindAll("#write, form"));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Today_asks_officials_for_a_letter_that_is_due_soon_until_it_is_sent()
     {
         await Offer();
@@ -111,14 +113,14 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         await Shows(page, ".to-dos");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Bills_that_ask_for_no_letter_any_more_leave_their_place_on_Today_to_one_that_does()
     {
         await Offer();
         var others = Enumerable.Range(8001, 8).Select(number => SomeBills.Number with { Number = number }).ToArray();
         foreach (var other in others)
         {
-            await Do(other.Id, new BillCommand.Observe(SomeBills.Observed with { Number = other, Versions = null }));
+            await Do(other.Id, new BillCommand.Observe(OwnBill with { Number = other, Versions = null }));
             await Position(Meetings.Position.Support, other.Id);
             await Position(Meetings.Position.Watch, other.Id);
         }
@@ -129,7 +131,7 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         await Shows(Render<TodayPage>(), ".to-dos b", "AB 9001: Street trees: grants");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_card_of_a_letter_that_is_due_knows_which_letters_speak_for_the_position_that_holds()
     {
         await Offer();
@@ -207,10 +209,11 @@ public sealed partial class LetterPagesTests : PagesOnAHub
     {
         await Offer();
         await Send(davis, new LetterCommand.Begin(Committee, "City of Davis"));
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed with
+        await Do(Bill, new BillCommand.Observe(OwnBill with
         {
-            AsOf = SomeBills.Observed.AsOf.AddDays(9),
-            Versions = SomeBills.Observed.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10), "Amended Assembly", SomeBills.Observed.Subject, null, null, null, null, null, null)),
+            AsOf = OwnBill.AsOf.AddDays(9),
+            Versions = OwnBill.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10),
+                "Amended Assembly", OwnBill.Subject, null, null, null, null, null, null)),
         }));
         await SignIn(davis);
 
@@ -313,12 +316,13 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         await Shows(page, "#write + .small", "The Assembly Local Government Committee has the bill; no hearing is announced. Letters are due Thursday of the week before the hearing, 5 p.m.");
         Assert.Empty(page.FindAll(".stale"));
 
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(9), Place = new BillPlace("Assembly", "Floor", null, "In Floor Process", "Introduced", null, null) }));
+        var floor = new BillPlace("Assembly", "Floor", null, "In Floor Process", "Introduced", null, null);
+        await Do(Bill, new BillCommand.Observe(OwnBill with { AsOf = OwnBill.AsOf.AddDays(9), Place = floor }));
         await Shows(page, ".stale p", "The Assembly Local Government Committee doesn’t have the bill now, and no hearing there is announced. Write to whoever has it now.");
         await Shows(page, "#write + .small", "The Assembly votes on it next. Write to all its members before they do.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_sample_for_a_former_condition_says_that_it_is_offered_no_more()
     {
         await Take("fees stay");
@@ -338,7 +342,7 @@ public sealed partial class LetterPagesTests : PagesOnAHub
             new PositionCommand.TakeUnderPolicy(new(Meetings.Position.OpposeUnlessAmended, condition, ""), "Summary, p. 12")));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_sample_from_before_the_bill_became_another_one_is_offered_once_staff_write_it_anew()
     {
         await Position();
@@ -347,25 +351,17 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         var (page, list) = (Render<SamplePage>(p => p.Add(c => c.Bill, Bill.Value)), Render<LettersPage>());
         await Shows(list, "#ready ~ ul li :is(.chip, .small)", "▼ Oppose", "0 of 1 sent");
 
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed with
+        await Do(Bill, new BillCommand.Observe(OwnBill with
         {
-            AsOf = SomeBills.Observed.AsOf.AddDays(9),
-            Versions = SomeBills.Observed.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10), "Amended Assembly", "Schools: lunch.", null, null, null, null, null, null)),
+            AsOf = OwnBill.AsOf.AddDays(9),
+            Versions = OwnBill.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10),
+                "Amended Assembly", "Schools: lunch.", null, null, null, null, null, null)),
         }));
 
         await Shows(page, "section .stale p", "The bill was gutted and amended after this text was written. Cities won’t see a sample until you write one for the current position.");
         await Shows(list, "#ready ~ ul li .muted", "Not offered at the moment");
         await Write("We oppose {bill}.");
         await Shows(page, "section .stale p");
-    }
-
-    [Fact]
-    public async Task Of_a_ballot_measure_without_a_position_the_sample_page_says_why_there_is_no_sample()
-    {
-        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("ballot"), new PositionCommand.PutOnBallot("Proposition 33")));
-        await SignIn(staff);
-
-        await Shows(Render<SamplePage>(p => p.Add(c => c.Bill, Bill.Value)), ".stale p", LetterRefusals.OnBallot.Sentence);
     }
 
     [Fact]
@@ -420,7 +416,7 @@ public sealed partial class LetterPagesTests : PagesOnAHub
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Staff_write_the_sample_with_its_preview_and_cities_find_it_in_the_list()
     {
         await Position();

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Today;
 
 /// <summary>Today and a group's page over a real hub: its log, its grains and its lists.</summary>
-public sealed class LivePagesTests : BunitContext, IAsyncLifetime
+public sealed class LivePagesTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
 {
     private static readonly ThreadId Rates = new("rates");
     private static readonly ThreadId Ports = new("ports");
@@ -27,7 +27,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
+        hub = OwnHubAttribute.IsOnThisTest ? await TestHub.Start() : shared.Hub;
         eq = await hub.Found("eq", "Environmental Quality");
         ps = await hub.Found("ps", "Public Safety");
         davis = await hub.Join("eq-chair", "Mayor", "Davis", seats: (eq, Role.Chair));
@@ -46,10 +46,11 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         await DisposeComponentsAsync();
         await Services.GetRequiredService<LiveTopics>().Stop();
         await base.DisposeAsync();
-        await hub.DisposeAsync();
+        if (hub != shared.Hub)
+            await hub.DisposeAsync();
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Today_tells_what_needs_me_what_is_new_and_what_others_discuss_and_learns_of_a_post_at_once()
     {
         await Send(davis, Rates, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.GroupOnly));
@@ -70,7 +71,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         await Shows(today, "#conversations span", "2 new posts");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_quiet_groups_talk_stands_on_Today_however_much_others_talk()
     {
         await Send(pacifica, Rates, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.GroupOnly));
@@ -82,7 +83,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         await Shows(Render<TodayPage>(), "[aria-labelledby=conversations] ul a b", "Rate adjustments");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Someone_without_a_seat_sees_what_is_open_to_all_and_nothing_else()
     {
         await Send(davis, Rates, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.GroupOnly));

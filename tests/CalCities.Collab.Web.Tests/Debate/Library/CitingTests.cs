@@ -6,7 +6,7 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Library;
 
-public sealed class CitingTests : PagesOnAHub
+public sealed class CitingTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     protected override async Task Begin()
     {

@@ -6,6 +6,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
+using CalCities.Collab.Testing;
 using Dapper;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Data.Sqlite;
@@ -15,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Files in the writing box.</summary>
-public sealed class ComposerFilesTests : PagesOnAHub
+public sealed class ComposerFilesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private const string Refusals = ".refusal:not([hidden])";
 
@@ -105,7 +106,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
         Assert.Equal(["1.pdf", "2.pdf", "3.pdf", "4.pdf", "5.pdf"], Assert.Single(sent).Attachments!.Value.Select(file => file.Name));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Nothing_is_posted_with_a_file_that_cannot_be_looked_up_or_has_expired()
     {
         var box = await Open();
@@ -126,7 +127,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
     protected override async Task Begin()
     {
         JSInterop.Mode = JSRuntimeMode.Loose;
-        member = await Hub.Join("mayor", "Mayor", "Davis", Duty.None);
+        member = await Hub.Join(Own["mayor"], "Mayor", "Davis", Duty.None);
     }
 
     private static Task Choose(IRenderedComponent<Composer> box, params IBrowserFile[] files) =>

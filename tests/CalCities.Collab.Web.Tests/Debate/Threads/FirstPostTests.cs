@@ -3,18 +3,20 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Threads;
 
 /// <summary>Saying something about a bill before one's group has a thread on it.</summary>
-public sealed class FirstPostTests : PagesOnAHub
+public sealed class FirstPostTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
     private GroupId eq, housing;
     private MemberId davis, lodi, staff;
 
-    private BillThread InEq => new(Bill, eq, "Environmental Quality", "AB 9001", Readers.GroupOnly, null);
+    private BillId Bill => OwnBill.Number.Id;
+
+    private BillThread InEq => new(Bill, eq, "Environmental Quality", $"{OwnBill.Number}", Readers.GroupOnly, null);
 
     private ThreadQueries Queries => Hub.Services.GetRequiredService<ThreadQueries>();
 
@@ -25,7 +27,7 @@ public sealed class FirstPostTests : PagesOnAHub
         davis = await Hub.Join("davis", "Mayor", "Davis", Duty.None, (eq, Role.Member), (housing, Role.Member));
         lodi = await Hub.Join("lodi", "Mayor", "Lodi", Duty.None, (eq, Role.Chair));
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Bill, new BillCommand.Observe(OwnBill));
         await Hub.CaughtUp();
         JSInterop.Mode = JSRuntimeMode.Loose;
     }

@@ -15,33 +15,37 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>A proposed motion's way from its thread to the vote and back, on a real hub.</summary>
-public sealed class ToTheAgendaTests : PagesOnAHub
+public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly ThreadId Trees = new("trees");
-    private static readonly MeetingId June = new("june"), July = new("july"), OfBoard = new("board-july");
+    private static readonly MeetingId OfBoard = new("board-july");
     private static readonly MotionWords Proposed = new(Position.SupportIfAmended, "the state pays", "");
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7), Later = Soon.AddDays(30);
     private GroupId eq;
     private MemberId chair, vice, clerk;
     private int sent;
 
+    private BillNumber Number => OwnBill.Number;
+    private BillId Bill => Number.Id;
+    private ThreadId Trees => new(Own["trees"]);
+    private MeetingId June => new(Own["june"]);
+    private MeetingId July => new(Own["july"]);
+
     protected override async Task Begin()
     {
         JSInterop.Mode = JSRuntimeMode.Loose;
-        eq = await Hub.Found("eq", "Environmental Quality");
+        eq = await Hub.Found(Own["eq"], "Environmental Quality");
         await Hub.Found("board", "Board of Directors", GroupKind.Board);
         chair = await Hub.Join("chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair), (GroupId.Board, Role.Chair));
         vice = await Hub.Join("vice", "Mayor", "Ojai", Duty.None, (eq, Role.ViceChair), (GroupId.Board, Role.Member));
         clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Bill, new BillCommand.Observe(OwnBill));
         await Act(chair, Trees, new ThreadCommand.Open(eq, Bill, "Who waters them?", Readers.GroupOnly));
         await Act(vice, Trees, new ThreadCommand.Post(new("p1"), null, null, Stance.For, "We would.", []));
         await Act(chair, Trees, new ThreadCommand.Summarize("Ojai would water them (#1).", 0, 1));
         await Act(vice, Trees, new ThreadCommand.Propose(null, Proposed));
     }
 
-    [Fact, Everyday]
+    [Fact, Everyday, OwnHub]
     public async Task A_motion_goes_from_its_thread_to_the_vote_and_the_outcome_comes_back()
     {
         await Schedule(June, eq, Soon, withBill: true);
@@ -58,7 +62,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await CallFirstItem(June, eq);
         await SignIn(vice);
         var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
-        await Shows(room, ".agenda a[href^='/threads/trees']", "Read the debate in Environmental Quality");
+        await Shows(room, $".agenda a[href^='/threads/{Trees}']", "Read the debate in Environmental Quality");
         await Press(room, "Move the proposed motion: Support if amended: the state pays");
         await Act(chair, June, new MeetingCommand.SecondMotion(1, chair));
         Assert.Empty(outcome.FindAll("section"));
@@ -87,7 +91,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
     [Fact]
     public async Task A_motion_that_misses_a_posted_agenda_says_where_it_waits_and_its_bill_is_marked_there()
     {
-        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "They would (#1).", []));
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, $"{Number}: proposed motion", "They would (#1).", []));
         await SignIn(vice);
         var motion = Render<SendToAgenda>(await Parts(clerk));
         await Shows(motion, ".sent b", "No meeting is scheduled, so it waits for an agenda.");
@@ -95,11 +99,11 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Act(chair, Trees, new ThreadCommand.TakeOffAgenda(1));
         await Schedule(June, eq, Soon, withBill: true);
         await Act(clerk, June, new MeetingCommand.PostAgenda());
-        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "They would (#1).", []));
-        var first = $"AB 9001 is on the agenda of {California.Date(Soon)}, item 1, and a member can move this wording there.";
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, $"{Number}: proposed motion", "They would (#1).", []));
+        var first = $"{Number} is on the agenda of {California.Date(Soon)}, item 1, and a member can move this wording there.";
         await Shows(motion, ".sent b", first);
         var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
-        await Shows(room, ".agenda [role=note] > p", "A proposed motion on AB 9001 is waiting: “Support if amended: the state pays” "
+        await Shows(room, ".agenda [role=note] > p", $"A proposed motion on {Number} is waiting: “Support if amended: the state pays” "
             + "To move it at this meeting, pull the item from the consent calendar.");
         await Shows(room, ".brief-text", "They would (#1).");
         await Act(chair, Trees, new ThreadCommand.Hide(new("p1"), "Private"));
@@ -117,7 +121,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
     {
         await Schedule(June, eq, Soon, withBill: true);
         await Act(clerk, June, new MeetingCommand.PostAgenda());
-        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "", []));
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, $"{Number}: proposed motion", "", []));
         await SignIn(chair);
         var (view, debater) = await Look(chair);
         var motion = Render<ProposedMotion>(p => p.Add(c => c.View, view).Add(c => c.Number, 1).Add(c => c.Proposal, view.Proposals[0])
@@ -146,12 +150,12 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Schedule(June, eq, Soon, withBill: true);
         await Act(clerk, June, new MeetingCommand.PostAgenda());
         await Schedule(July, eq, Later, withBill: false);
-        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "", []));
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, $"{Number}: proposed motion", "", []));
         await SignIn(vice);
         var (june, july) = (Open(June), Open(July));
         await july.WaitForElementAsync(".agenda li", Patience);
 
-        await Press(june, "Add to this agenda: AB 9001: proposed motion");
+        await Press(june, $"Add to this agenda: {Number}: proposed motion");
 
         await Shows(june, "#missed h3");
         await Shows(july, ".agenda li");
@@ -168,7 +172,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Press(motion, "Send to the agenda");
         await motion.WaitForElementAsync("#agenda-brief-1", Patience);
         await motion.InvokeAsync(() => motion.Find("#agenda-brief-1").ChangeAsync(new ChangeEventArgs { Value = "My own brief." }));
-        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "The chair’s brief.", []));
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, $"{Number}: proposed motion", "The chair’s brief.", []));
         motion.Render(await Parts(vice));
 
         await motion.InvokeAsync(() => motion.Find("form").SubmitAsync());

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The list of meetings, and the page on which one is scheduled.</summary>
-public sealed class MeetingPagesTests : PagesOnAHub
+public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);
 
@@ -24,13 +24,13 @@ public sealed class MeetingPagesTests : PagesOnAHub
 
     protected override async Task Begin()
     {
-        eq = await Hub.Found("eq", "Environmental Quality");
-        chair = await Hub.Join("chair", "Mayor", "Davis", seats: (eq, Role.Chair));
-        member = await Hub.Join("member", "Mayor", "Arcata", seats: (eq, Role.Member));
+        eq = await Hub.Found(Own["eq"], "Environmental Quality");
+        chair = await Hub.Join(Own["chair"], "Mayor", "Davis", seats: (eq, Role.Chair));
+        member = await Hub.Join(Own["member"], "Mayor", "Arcata", seats: (eq, Role.Member));
         clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_list_says_what_a_meeting_is_and_shows_those_under_way_those_to_come_and_those_past()
     {
         await SignIn(member);
@@ -39,7 +39,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await Shows(page, ".empty", "No meeting is scheduled. A chair or clerk can schedule one.");
         Assert.Empty(page.FindAll("a[href='/meetings/new']"));
 
-        await Act(clerk, new("june"), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
+        await Act(clerk, new(Own["june"]), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
         await Act(clerk, new("may"), new MeetingCommand.Schedule(eq, "May meeting", false, Soon.AddDays(1), Hall));
         await Act(clerk, new("may"), new MeetingCommand.OpenRoll(eq));
         await Act(clerk, new("april"), new MeetingCommand.Schedule(eq, "April meeting", true, Soon.AddDays(-2), Hall));
@@ -61,11 +61,12 @@ public sealed class MeetingPagesTests : PagesOnAHub
     [Fact]
     public async Task The_room_s_screen_says_that_its_meeting_is_cancelled()
     {
-        await Act(clerk, new("june"), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
-        await Act(clerk, new("june"), new MeetingCommand.Cancel("No quorum is to be had."));
+        await Act(clerk, new(Own["june"]), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
+        await Act(clerk, new(Own["june"]), new MeetingCommand.Cancel("No quorum is to be had."));
         await SignIn(member);
 
-        await Shows(Render<ScreenPage>(parameters => parameters.Add(shown => shown.Id, "june")), ".stage p", "This meeting is canceled.");
+        await Shows(Render<ScreenPage>(parameters => parameters.Add(shown => shown.Id, Own["june"])),
+            ".stage p", "This meeting is canceled.");
     }
 
     [Fact]
@@ -105,7 +106,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     {
         var june = await Debated();
         await SignIn(clerk);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await page.WaitForAssertionAsync(() => Assert.NotNull(page.Find("#acts-for")), Patience);
         await page.ChooseSeat("acts-for", "Arcata");
         await Shows(page, "section[aria-label='Enter for a member'] p b", "Mayor, Arcata");
@@ -119,11 +120,11 @@ public sealed class MeetingPagesTests : PagesOnAHub
     [Fact]
     public async Task An_item_that_someone_else_has_changed_meanwhile_is_not_written_over_and_what_was_typed_stays()
     {
-        var june = new MeetingId("june");
+        var june = new MeetingId(Own["june"]);
         await Act(clerk, june, new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
         await Act(clerk, june, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Solid waste", null, null, [])));
         await SignIn(chair);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await Shows(page, "li.item > p", "1. Solid waste");
         await page.InvokeAsync(() => page.Find("li.item button").Click());
         await page.InvokeAsync(() => page.Find("#item-1-title").Change("Solid waste and fees"));
@@ -141,7 +142,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     {
         await Debated();
         await SignIn(chair);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await page.WaitForAssertionAsync(() => Assert.Equal("-1", page.Find("#paper-needs").GetAttribute("value")), Patience);
 
         await page.InvokeAsync(() => page.Find("#needs").ChangeAsync(new ChangeEventArgs { Value = "0" }));
@@ -159,13 +160,13 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await SignIn(member);
         await Shows(Render<TodayPage>(), ".card.urgent .chip, .card.urgent a", "Vote paused", "Vote: June meeting");
 
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await Shows(page, ".room-first > .card:first-of-type h2", "Check in");
         Assert.Empty(page.FindAll(".vote-now"));
         await page.InvokeAsync(() => page.Find(".room-first .due .btn.primary").ClickAsync(new()));
         await Shows(page, ".room-first > [role=status]", "You are checked in.");
         JSInterop.VerifyFocusAsyncInvoke();
-        Assert.Equal("/meetings/june#ballot", page.Find(".vote-now").GetAttribute("href"));
+        Assert.Equal($"/meetings/{june}#ballot", page.Find(".vote-now").GetAttribute("href"));
 
         await Act(member, june, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
         await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".vote-now")), Patience);
@@ -179,11 +180,11 @@ public sealed class MeetingPagesTests : PagesOnAHub
         var elsewhere = Render<VoteAlerts>(parameters => parameters.Add(alerts => alerts.Here, "/bills?q=water"));
 
         await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        await Shows(elsewhere, "a[href='/meetings/june#ballot'][data-tab-title='Vote now']", "Vote now June meeting");
+        await Shows(elsewhere, $"a[href='/meetings/{june}#ballot'][data-tab-title='Vote now']", "Vote now June meeting");
         await Shows(elsewhere, "[aria-live]", "Vote now: June meeting");
-        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june"));
+        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, $"/meetings/{june}"));
         await Shows(elsewhere, "a");
-        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june/record"));
+        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, $"/meetings/{june}/record"));
         await Shows(elsewhere, "a", "Vote now June meeting");
 
         await Act(member, june, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
@@ -191,28 +192,29 @@ public sealed class MeetingPagesTests : PagesOnAHub
     }
 
     [Theory]
-    [InlineData("AB9001")]
-    [InlineData("A.B. 9001")]
-    [InlineData("a. b. no. 9001")]
-    [InlineData("\u200BAB–9001\u00A0(Author)")]
-    public async Task An_agenda_takes_a_bill_in_any_spelling_and_asks_which_session_when_two_have_its_number(string typed)
+    [InlineData("AB{0}")]
+    [InlineData("A.B. {0}")]
+    [InlineData("a. b. no. {0}")]
+    [InlineData("\u200BAB–{0}\u00A0(Author)")]
+    public async Task An_agenda_takes_a_bill_in_any_spelling_and_asks_which_session_when_two_have_its_number(string spelling)
     {
-        await Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
-        await Act(clerk, new("june"), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
+        var (number, typed) = (OwnBill.Number, string.Format(null, spelling, OwnBill.Number.Number));
+        await Do(number.Id, new BillCommand.Observe(OwnBill));
+        await Act(clerk, new(Own["june"]), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
         await SignIn(clerk);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await Shows(page, "#keeping", "Prepare the meeting");
         await Add("Trees");
-        await Shows(page, "a.line[href^='/bills/']", "AB 9001 (2025–26)");
+        await Shows(page, "a.line[href^='/bills/']", $"{number} (2025–26)");
 
-        var later = SomeBills.Number with { Years = "20272028" };
-        await Do(later.Id, new BillCommand.Observe(SomeBills.Observed with { Number = later }));
+        var later = number with { Years = "20272028" };
+        await Do(later.Id, new BillCommand.Observe(OwnBill with { Number = later }));
         await Add("Other trees");
-        await Shows(page, ".choice b", "AB 9001 (2027–28)", "AB 9001 (2025–26)");
-        await Shows(page, "a.line[href^='/bills/']", "AB 9001 (2025–26)");
+        await Shows(page, ".choice b", $"{number} (2027–28)", $"{number} (2025–26)");
+        await Shows(page, "a.line[href^='/bills/']", $"{number} (2025–26)");
         await page.InvokeAsync(() => page.Find(".choice input").Change("on"));
         await page.InvokeAsync(() => page.Find("form[aria-label='New item']").SubmitAsync());
-        await Shows(page, "a.line[href^='/bills/']", "AB 9001 (2025–26)", "AB 9001 (2027–28)");
+        await Shows(page, "a.line[href^='/bills/']", $"{number} (2025–26)", $"{number} (2027–28)");
 
         async Task Add(string title)
         {
@@ -228,7 +230,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     {
         var june = await Present();
         await SignIn(clerk);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
+        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
         await Shows(page, "#keeping", "Prepare the meeting");
         await page.InvokeAsync(() => page.Find("#item-title").Change("Fees"));
 
@@ -252,7 +254,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     /// <summary>Both are there, and it isn't called to order yet.</summary>
     private async Task<MeetingId> Present()
     {
-        var june = new MeetingId("june");
+        var june = new MeetingId(Own["june"]);
         await Act(clerk, june, new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
         await Act(clerk, june, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Solid waste", null, null, [])));
         await Act(clerk, june, new MeetingCommand.PostAgenda());

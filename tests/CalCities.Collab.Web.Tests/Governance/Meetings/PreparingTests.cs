@@ -11,26 +11,27 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A year's meetings, the usual items, excused absences and the attendance that follows from them.</summary>
-public sealed class PreparingTests : PagesOnAHub
+public sealed class PreparingTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly Place Hall = new("City Hall", "", "", "", true);
-    private static readonly MeetingId May = new("may"), June = new("june");
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);
 
     private GroupId eq;
     private MemberId chair, ana, clerk;
 
+    private MeetingId May => new(Own["may"]);
+    private MeetingId June => new(Own["june"]);
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     protected override async Task Begin()
     {
-        eq = await Hub.Found("eq", "Environmental Quality");
-        chair = await Hub.Join("chair", "Mayor", "Davis", seats: (eq, Role.Chair));
-        ana = await Hub.Join("ana", "Mayor", "Arcata", seats: (eq, Role.Member));
+        eq = await Hub.Found(Own["eq"], "Environmental Quality");
+        chair = await Hub.Join(Own["chair"], "Mayor", "Davis", seats: (eq, Role.Chair));
+        ana = await Hub.Join(Own["ana"], "Mayor", "Arcata", seats: (eq, Role.Member));
         clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_year_is_previewed_changed_and_scheduled_once_however_often_it_is_pressed_and_the_docket_goes_to_its_first_meeting()
     {
         var board = await Hub.Found("board", "Board of Directors", GroupKind.Board);
@@ -129,12 +130,12 @@ public sealed class PreparingTests : PagesOnAHub
         await Hub.Join("ben", "Mayor", "Biggs", seats: (eq, Role.Member));
         await SignIn(clerk);
         GoTo("tab=people");
-        var group = Render<GroupPage>(parameters => parameters.Add(shown => shown.Slug, "eq"));
+        var group = Render<GroupPage>(parameters => parameters.Add(shown => shown.Slug, eq.Value));
         await Shows(group, ".attendance tbody tr", "Mayor, Davis 1 0 0 0", "Mayor, Biggs 0 0 0 0", "Mayor, Arcata (former member) 0 0 0 1");
 
         var page = Open(May);
         await Shows(page, "#excused option", "Choose …", "Mayor, Arcata");
-        await Enter(page, "#excused", "ana");
+        await Enter(page, "#excused", ana.Value);
         await page.InvokeAsync(() => page.Find("form[aria-label='Excuse an absence']").SubmitAsync());
 
         await Shows(group, ".attendance tbody tr:last-child td", "0", "0", "1", "0");

@@ -3,17 +3,19 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor.Services;
 
 namespace CalCities.Collab.BillLists;
 
-public sealed class BillDeskTests : PagesOnAHub
+public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillListId List = new("ours");
     private static readonly BillNumber Again = new("20272028", 0, "AB", 12);
 
     private MemberId analyst;
+
+    private BillListId List => new(Own["ours"]);
 
     protected override void Exchange(IServiceCollection services)
     {
@@ -24,14 +26,14 @@ public sealed class BillDeskTests : PagesOnAHub
     protected override async Task Begin()
     {
         analyst = await Hub.Join("analyst", "Analyst", "Davis");
-        await Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
+        await DoOnce(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
         await Send(new BillListCommand.Create("Ours", Sharing.With(new CityId("davis"))));
         await Send(new BillListCommand.Add([new(SomeBills.Number.Id) { Tags = ["trees"], Note = "Ask Parks" }]));
         await Hub.CaughtUp();
         await SignIn(analyst);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_official_who_leaves_the_city_loses_the_list_and_the_note_that_is_open()
     {
         var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value));
@@ -48,7 +50,7 @@ public sealed class BillDeskTests : PagesOnAHub
     [Fact]
     public async Task A_bill_that_is_introduced_again_is_offered_and_gets_the_earlier_ones_tags()
     {
-        await Do(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
+        await DoOnce(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
         await Hub.CaughtUp();
         var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "session.tags"));
 
@@ -67,7 +69,7 @@ public sealed class BillDeskTests : PagesOnAHub
     [InlineData("Our analyst", true)]
     public async Task An_owner_comes_in_by_the_name_that_an_export_gives_and_another_name_is_asked_about(string owner, bool isAsked)
     {
-        await Do(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
+        await DoOnce(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
         await Hub.CaughtUp();
         var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "owner"));
         await desk.WaitForAssertionAsync(() => Assert.NotEmpty(desk.FindComponent<AddBills>().Instance.Owners), Patience);

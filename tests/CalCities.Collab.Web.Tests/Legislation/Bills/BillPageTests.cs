@@ -11,15 +11,14 @@ using static CalCities.Collab.Bills.BillDetailsTests;
 namespace CalCities.Collab.Bills;
 
 /// <summary>The page of one bill over followed topics in memory.</summary>
-public sealed class BillPageTests : BunitContext, IAsyncLifetime
+public sealed class BillPageTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
 {
     private readonly MemoryLog log = new();
+    private readonly TestHub hub = shared.Hub;
     private MemberId me;
-    private TestHub hub = null!;
 
-    public async ValueTask InitializeAsync()
+    public ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
         me = log.Join("eq-chair");
         Services.AddSingleton(log.Topics).AddScoped<CircuitLine>();
         Services.AddQueries(hub.Services);
@@ -27,12 +26,12 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
         Services.AddSingleton(TestClock.Shared);
         this.AddAuthorization().SetAuthorized(me.Value).SetClaims(new Claim(ClaimTypes.NameIdentifier, me.Value));
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
+        return ValueTask.CompletedTask;
     }
 
     async ValueTask IAsyncDisposable.DisposeAsync()
     {
         await DisposeComponentsAsync();
-        await hub.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 

@@ -5,6 +5,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 using Position = CalCities.Collab.Meetings.Position;
@@ -12,19 +13,20 @@ using Position = CalCities.Collab.Meetings.Position;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Where the pages of a bill and its hearing ask or warn, so that nobody is misled.</summary>
-public sealed class BillPageWarningsTests : PagesOnAHub
+public sealed class BillPageWarningsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
     private static DateOnly Today => California.Day(TestClock.Now);
     private GroupId housing;
     private MemberId staff, davis;
+
+    private BillId Bill => OwnBill.Number.Id;
 
     protected override async Task Begin()
     {
         housing = await Hub.Found("hced", "Housing");
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         davis = await Hub.Join("davis", "Mayor", "Davis");
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Bill, new BillCommand.Observe(OwnBill));
     }
 
     [Fact]
@@ -57,7 +59,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
             await Send(davis, CityLettersId.Of(new("davis"), Bill), command);
         await SignIn(davis);
 
-        var page = Render<BillLetters>(p => p.Add(c => c.Bill, SomeBills.After(SomeBills.Observed)));
+        var page = Render<BillLetters>(p => p.Add(c => c.Bill, SomeBills.After(OwnBill)));
 
         await Shows(page, "form [role=note]", "Your city already sent its letter to the Assembly Local Government Committee.");
         await Shows(page, "form button:not(.primary)", "Write another letter");
@@ -88,7 +90,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
         await Do(hearing, new HearingCommand.Observe("", [new("9 a.m.", "", "")], [new(Bill, null, HearingStanding.Set, null)]));
         await SignIn(staff);
         var page = Render<HearingReportPage>(p => p.Add(c => c.Id, hearing.Value));
-        await Press(page, "Report on AB 9001");
+        await Press(page, $"Report on {OwnBill.Number}");
 
         await Report("Passed", "3", "9");
         await Shows(page, ".desk .refusal", "A motion needs more ayes than noes to pass. Are the two counts swapped? "

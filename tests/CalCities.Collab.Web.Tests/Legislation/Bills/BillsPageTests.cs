@@ -11,14 +11,14 @@ using static CalCities.Collab.Bills.BillDetailsTests;
 namespace CalCities.Collab.Bills;
 
 /// <summary>The list of bills over a real host that has imported the tests' own extract.</summary>
-public sealed class BillsPageTests : BunitContext, IAsyncLifetime
+public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContext, IClassFixture<BillsPageTests.Imported>, IAsyncLifetime
 {
     private readonly MemoryLog log = new();
     private TestHub hub = null!;
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: DuringSession.SetClock);
+        hub = OwnHubAttribute.IsOnThisTest ? await TestHub.Start(configure: DuringSession.SetClock) : shared.Hub;
         var me = log.Join("eq-chair");
         Services.AddSingleton(log.Topics).AddSingleton(TestClock.Shared).AddScoped<CircuitLine>();
         Services.AddQueries(hub.Services);
@@ -30,15 +30,14 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     async ValueTask IAsyncDisposable.DisposeAsync()
     {
         await DisposeComponentsAsync();
-        await hub.DisposeAsync();
+        if (hub != shared.Hub)
+            await hub.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
     [Fact]
     public async Task All_bills_stand_newest_action_first_and_each_row_is_a_link()
     {
-        await Import();
-
         var page = await Open("/bills", "4 bills");
 
         Assert.Equal(["SB 9002", "AB 9001", "ACR 9003", "ABX1 2"], Numbers(page));
@@ -51,8 +50,6 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     [Fact]
     public async Task The_address_holds_search_filters_and_order()
     {
-        await Import();
-
         var page = await Open("/bills?q=trees&house=Assembly&committee=CX15&status=In%20Committee%20Process&sort=number", "1 bill");
 
         Assert.Equal(["AB 9001"], Numbers(page));
@@ -68,8 +65,6 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     [InlineData("priority=Hot", "Hot")]
     public async Task Bills_that_nobody_follows_or_has_judged_are_left_out_by_those_filters(string filter, string chosen)
     {
-        await Import();
-
         var page = await Open($"/bills?{filter}", "No bills");
 
         Assert.Equal(chosen, Text(page.Find("details[open] summary, .tabs [aria-current]")));
@@ -78,7 +73,6 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     [Fact]
     public async Task Searching_and_choosing_a_filter_go_to_the_address_that_says_so()
     {
-        await Import();
         var page = await Open("/bills?sort=number&page=1", "4 bills");
 
         Assert.Equal("Filter (1 chosen)", Text(page.Find("details[open] summary")));
@@ -97,15 +91,13 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     [Fact]
     public async Task A_search_without_a_bill_says_what_to_do_and_offers_all_of_them()
     {
-        await Import();
-
         var page = await Open("/bills?q=nonesuch", "No bills");
 
         Assert.StartsWith("No bills found. Remove a filter", Text(page.Find("p.empty")), StringComparison.Ordinal);
         Assert.Equal("/bills", page.Find("a.btn.quiet").GetAttribute("href"));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_hub_without_bills_says_who_brings_them_in()
     {
         var page = await Open("/bills", "No bills");
@@ -113,7 +105,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
         Assert.StartsWith("No bills yet.", Text(page.Find("p.empty")), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_long_list_comes_in_pages_of_fifty_that_links_lead_through()
     {
         var program = new Actor.Program("import");
@@ -138,13 +130,6 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
     private string Address => Services.GetRequiredService<NavigationManager>().Uri;
 
-    /// <summary>These pages get no hint from the hub, so search must have the bills before they open.</summary>
-    private async Task Import()
-    {
-        await BillImport.Of(hub.Services).Run(ExtractFolder.Original);
-        await hub.CaughtUp();
-    }
-
     private async Task<IRenderedComponent<BillsPage>> Open(string address, string summary)
     {
         Services.GetRequiredService<NavigationManager>().NavigateTo(address);
@@ -158,4 +143,19 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     }
 
     private static List<string> Numbers(IRenderedComponent<BillsPage> page) => [.. page.FindAll("ul.bills b").Select(Text)];
+
+    public sealed class Imported : IAsyncLifetime
+    {
+        public TestHub Hub { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Hub = await TestHub.Start(configure: DuringSession.SetClock);
+            await BillImport.Of(Hub.Services).Run(ExtractFolder.Original);
+            // These pages get no hint from the hub, so search must have the bills before they open.
+            await Hub.CaughtUp();
+        }
+
+        public ValueTask DisposeAsync() => Hub.DisposeAsync();
+    }
 }

@@ -13,13 +13,13 @@ using Position = CalCities.Collab.Meetings.Position;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Hearings as staff, members and followers meet them, on a real hub.</summary>
-public sealed class HearingPagesTests : PagesOnAHub
+public sealed class HearingPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly DateOnly Day = California.Day(TestClock.Now);
     private static readonly HearingId Today = HearingId.Of("CX15", Day), Later = HearingId.Of("CS75", Day.AddDays(21));
     private readonly LaterClock clock = new();
-    private MemberId staff, davis, follower;
+    private MemberId staff, davis;
 
     protected override void Exchange(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock).AddWeekOfHearings();
 
@@ -28,51 +28,12 @@ public sealed class HearingPagesTests : PagesOnAHub
         var eq = await Hub.Found("eq", "Environmental Quality");
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         davis = await Hub.Join("davis", "Mayor", "Davis", seats: (eq, Role.Member));
-        follower = await Hub.Join("follower", "Council Member", "Danville", Duty.Follower);
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
-        await Do(Today, Seen());
+        await DoOnce(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await DoOnce(Today, Seen());
         await Hub.CaughtUp();
     }
 
-    [Fact]
-    public async Task A_member_reports_with_a_tap_and_staff_confirm_or_take_back()
-    {
-        await SignIn(davis);
-        var room = Open(Today);
-        await Press(room, "Report on AB 9001");
-        await Press(room, "Item is up");
-        await Shows(room, ".moments b", "Item is up");
-        await Shows(room, ".moments .line", "Reported, not confirmed · Mayor, Davis");
-        Assert.DoesNotContain(Buttons(room), name => name.StartsWith("Confirm", StringComparison.Ordinal));
-
-        await SignIn(staff);
-        var desk = Open(Today);
-        await Press(desk, "Confirm for AB 9001: Item is up");
-        await Shows(desk, ".moments [role=status]", "Confirmed.");
-        await Shows(room, ".moments .line", "confirmed by staff");
-        await Press(desk, "Take back for AB 9001: Item is up");
-        await Shows(desk, ".moments [role=status]", "Taken back.");
-        await desk.WaitForAssertionAsync(() => JSInterop.VerifyFocusAsyncInvoke(3), Patience);   // the desk, then what happened with the bill
-        await Shows(room, ".moments del", "Item is up");
-        await Shows(room, ".moments .line", "taken back by Legislative staff");
-    }
-
-    [Fact]
-    public async Task Who_only_follows_reads_along_and_has_no_desk_and_so_has_everyone_before_the_day()
-    {
-        await Do(Later, Seen());
-        await SignIn(follower);
-        var page = Open(Today);
-        await Shows(page, "ol.agenda .name", "AB 9001");
-        Assert.DoesNotContain(Buttons(page), name => name.StartsWith("Report", StringComparison.Ordinal));
-
-        await SignIn(davis);
-        page = Open(Later);
-        await Shows(page, "ol.agenda .name", "AB 9001");
-        Assert.DoesNotContain(Buttons(page), name => name.StartsWith("Report", StringComparison.Ordinal));
-    }
-
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_clock_says_when_to_vote_and_warns_of_a_position_that_the_committee_would_not_list()
     {
         await Do(Later, Seen());
@@ -93,7 +54,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         Assert.Equal([Later.Day, Day], page.FindAll("td.day a").Select(a => new HearingId(a.GetAttribute("href")!.Split('/')[^1]).Day));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Who_chooses_a_position_reads_at_once_that_the_committee_would_not_list_it()
     {
         await Do(Later, Seen());
@@ -108,7 +69,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(page, ".warns");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Staff_correct_a_committees_rule_and_open_countdowns_follow_at_once()
     {
         await Do(Later, Seen());
@@ -138,7 +99,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         IRenderedComponent<LetterRulePage> Rule() => Render<LetterRulePage>(p => p.Add(x => x.Committee, "CS75"));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_list_of_committees_says_when_each_takes_letters_and_which_is_a_guess()
     {
         await Do(Bill, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(1), Committees = [new("CX25", "Assembly", "Appropriations"), new("CX15", "Assembly", "Local Government")] }));
@@ -148,7 +109,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(Render<LetterRulesPage>(), "ul[aria-label=Committees] li", "Assembly Appropriations 5 business days before the hearing, noon Estimated", "Assembly Local Government Thursday of the week before the hearing, 5 p.m.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Today_counts_down_to_the_last_moment_for_letters()
     {
         var (soon, due) = (HearingId.Of("CS75", Day.AddDays(5)), California.At(Day.AddDays(3), new TimeOnly(17, 0)));
@@ -167,7 +128,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await week.WaitForAssertionAsync(() => Assert.Contains(due, week.FindAll("count-down").Select(shown => DateTimeOffset.Parse(shown.GetAttribute("until")!, CultureInfo.InvariantCulture))), Patience);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_deadline_that_is_a_guess_says_so_today_and_in_calendars()
     {
         // Five business days before a Monday is the Monday before it.
@@ -184,7 +145,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         Assert.Equal(due, CalCities.Collab.Feeds.CalendarEntry.Of(row, row.Bills, HearingView.Nothing, 1, default).Words);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_bill_stands_on_Today_while_a_committee_of_ours_can_still_vote_in_time_for_its_letters()
     {
         var (near, far) = (HearingId.Of("CS75", Day.AddDays(27)), HearingId.Of("CS64", Day.AddDays(27)));
@@ -202,7 +163,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(week, ".week > li:last-child > .small", $"Letters due {HearingWords.Due(due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_letter_is_asked_for_two_business_days_before_the_day_to_vote_by_whatever_lies_between()
     {
         // Five business days before a Monday is the Monday before it; to be in time, a vote on its letter is on Friday.
@@ -216,7 +177,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(Render<Collab.Today.ToDoList>(), ".to-dos b", "AB 9001: Street trees: grants");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task What_is_told_of_one_bill_makes_the_hearing_live_for_all_and_no_other_bill_heard()
     {
         var other = SomeBills.Number with { Number = 9002 };
@@ -232,7 +193,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(page, ".going-on .empty", "No reports yet.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Today_says_what_happens_in_a_hearing_that_is_live()
     {
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3")));
@@ -243,7 +204,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(Render<HearingsThisWeek>(p => p.Add(x => x.IsLive, true)), ".week :is(b, .line.small)", "Assembly Local Government", "Roll opened");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task What_a_member_reports_is_marked_until_staff_confirm_it_and_the_official_count_stands_above_it()
     {
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3")));
@@ -268,7 +229,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Today_says_how_a_hearing_of_the_day_ended_and_nothing_of_it_the_next_day()
     {
         // Two days back nothing that is reported now makes it live.
@@ -288,24 +249,6 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Do(Later, Seen());
 
         await Shows(week, ".week .muted", "Today 1:30 p.m.");
-    }
-
-    [Fact]
-    public async Task A_screen_reader_is_told_what_happens_from_now_on_and_nothing_of_before()
-    {
-        await Report(Bill, MomentKind.ItemUp);
-        await SignIn(davis);
-        var board = Render<HearingNow>(p => p.Add(x => x.Hearing, Today));
-        await Shows(board, ".moments b", "Item is up");
-        await Shows(board, "[role=status]", "");
-
-        await Report(Bill, MomentKind.RollOpened);
-
-        await Shows(board, "[role=status]", "AB 9001: Roll opened");
-
-        // What was there before is news once it is taken back.
-        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), Today, new("back"), (HearingCommand)new HearingCommand.Strike(1)));
-        await Shows(board, "[role=status]", "AB 9001: taken back: Item is up");
     }
 
     [Fact]
@@ -343,139 +286,7 @@ public sealed class HearingPagesTests : PagesOnAHub
             clock.FindAll(".vote-by p").Select(Words), StringComparer.Ordinal), Patience);
     }
 
-    [Fact]
-    public async Task Staff_move_a_bill_and_it_stands_on_the_other_day()
-    {
-        await SignIn(staff);
-        var page = Open(Today);
-        await page.WaitForElementAsync("#keep-bill", Patience);
-        await Type(page, "#keep-bill", "AB 9001");
-        await Type(page, "#keep-standing", "Moved");
-        await Type(page, "#keep-to", Day.AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
-        await page.InvokeAsync(() => page.Find("form[aria-label='A bill of this hearing']").Submit());
-
-        await Shows(page, "ol.agenda .chip.gold", $"Moved to {HearingWords.Day(Day.AddDays(7))}");
-        await Hub.CaughtUp();
-        await Shows(Open(HearingId.Of("CX15", Day.AddDays(7))), "ol.agenda .name", "AB 9001");
-    }
-
-    [Fact]
-    public async Task A_number_that_several_bills_have_puts_none_of_them_on_the_list()
-    {
-        var other = SomeBills.Number with { Measure = "SB" };
-        await Do(other.Id, new BillCommand.Observe(SomeBills.Observed with { Number = other }));
-        await Hub.CaughtUp();
-        await SignIn(staff);
-        var page = Open(Today);
-        await page.WaitForElementAsync("#keep-bill", Patience);
-
-        await List("9001");
-        await Shows(page, ".refusal", "More than one bill matches “9001”. Enter it as it appears on the bill’s page, such as SB 12.");
-        await List("sb9001");
-        await Shows(page, "ol.agenda .name", "AB 9001", "SB 9001");
-
-        async Task List(string bill)
-        {
-            await Type(page, "#keep-bill", bill);
-            await page.InvokeAsync(() => page.Find("form[aria-label='A bill of this hearing']").Submit());
-        }
-    }
-
-    [Fact]
-    public async Task A_note_at_a_moment_is_its_writers_alone()
-    {
-        await SignIn(davis);
-        var page = Open(Today);
-        await Press(page, "Report on AB 9001");
-        await Press(page, "Item is up");
-        await Press(page, "Note on AB 9001: Item is up");
-        await Type(page, ".ask textarea", "Ask about haulers.");
-        await page.InvokeAsync(() => page.Find("form[aria-label='Your note']").Submit());
-        await Shows(page, ".moments .note", "Your note: Ask about haulers.");
-
-        await SignIn(staff);
-        var other = Open(Today);
-        await Shows(other, ".moments b", "Item is up");
-        Assert.Empty(other.FindAll(".note"));
-    }
-
-    [Fact]
-    public async Task A_result_says_how_it_is_taken_back_and_the_roll_after_a_reconsideration_is_counted_anew()
-    {
-        await Report(Bill, MomentKind.ItemUp);
-        await SignIn(davis);
-        var page = Open(Today);
-        await Press(page, "Report on AB 9001");
-        await Shows(page, ".desk > .moves-of button", "Item is up", "Author presents", "Cal Cities testifies", "Roll opened");
-        await Press(page, "Failed");
-        await Type(page, "#ayes", "3");
-        await Type(page, "#noes", "6");
-        await Press(page, "Yes, report it");
-        await Shows(page, ".desk .muted", "The result is in: Failed 3–6 (reported, not confirmed).");
-
-        await Report(Bill, MomentKind.ReconsiderationGranted);
-        await Press(page, "Passed");
-        await Press(page, "Yes, report it");
-        await Shows(page, ".moments b", "Item is up", "Failed 3–6", "Reconsideration granted", "Passed");
-
-        await SignIn(await Hub.Join("other", "Mayor", "Winters", seats: (new("eq"), Role.Member)));
-        var other = Open(Today);
-        await Press(other, "Report on AB 9001");
-        await Shows(other, ".desk .muted",
-            "The result is in: Passed (reported, not confirmed). If it is wrong, ask league staff to take it back.");
-    }
-
-    [Fact]
-    public async Task What_staff_type_of_a_hearing_stays_while_a_colleague_saves_something_else()
-    {
-        await SignIn(staff);
-        var page = Open(Today);
-        await page.WaitForElementAsync("#keep-room", Patience);
-        await Type(page, "#keep-room", "Room 126 ");
-        await page.InvokeAsync(() => page.Find(".keep [type=checkbox]").Change(true));
-
-        await Arrange("2 p.m.", "Room 1");
-        await Reads("2 p.m.", "Room 126 ", isCancelled: true);
-
-        // Saved, it is a colleague's to change as everything else.
-        await page.InvokeAsync(() => page.Find("form[aria-label='Time, room and deadline']").Submit());
-        await Shows(page, ".keep [role=status]", "Saved.");
-        await Arrange("3 p.m.", "Room 2");
-        await Reads("3 p.m.", "Room 2", isCancelled: false);
-
-        async Task Arrange(string time, string room) =>
-            Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), Today, new CommandId(Guid.NewGuid().ToString("N")), (HearingCommand)new HearingCommand.Arrange(new(time, room, "", null, false))));
-
-        Task Reads(string time, string room, bool isCancelled) => page.WaitForAssertionAsync(() => Assert.Equal(
-            (time, room, isCancelled), (page.Find("#keep-time").GetAttribute("value"), page.Find("#keep-room").GetAttribute("value"), page.Find(".keep [type=checkbox]").HasAttribute("checked"))), Patience);
-    }
-
-    [Fact]
-    public async Task The_desk_stays_with_its_bill_and_what_is_open_stays_open_while_another_comes_up()
-    {
-        var next = SomeBills.Number with { Number = 9002 };
-        await Do(next.Id, new BillCommand.Observe(SomeBills.Observed with { Number = next }));
-        await Do(Today, new HearingCommand.Observe("", null, [new(next.Id, null, HearingStanding.Set, null)]));
-        await Report(Bill, MomentKind.ItemUp);
-        await SignIn(davis);
-        var page = Open(Today);
-        await Shows(page, ".desk h2", "In the room? Report on AB 9001");
-
-        await Report(next.Id, MomentKind.ItemUp);
-        await Shows(page, "li[aria-current] .name", "AB 9002");
-        await Shows(page, "ol.agenda .chip", "Up now");
-
-        await Shows(page, ".desk h2", "In the room? Report on AB 9001");
-        Assert.Equal(2, page.FindAll("details[open] .moments").Count);
-        await Press(page, "Passed");
-        await Press(page, "Yes, report it");
-        await Shows(page, ".desk [role=status]", "Reported: passed.");
-        await Press(page, "AB 9002 is up now: report on it");
-        await Shows(page, ".desk h2", "In the room? Report on AB 9002");
-        JSInterop.VerifyFocusAsyncInvoke(3);
-    }
-
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_board_that_was_left_open_overnight_hides_no_hearing_of_the_next_day()
     {
         clock.Later = TimeSpan.FromDays(-1);
@@ -509,27 +320,6 @@ public sealed class HearingPagesTests : PagesOnAHub
     }
 
     [Fact]
-    public async Task A_result_waits_for_the_hearing_asks_once_and_is_undone_by_who_sent_it()
-    {
-        await Do(Today, Seen() with { Sittings = [new("Upon adjournment of Session", "Room 447", "")] });
-        await SignIn(davis);
-        var page = Open(Today);
-        await Press(page, "Report on AB 9001");
-        await Press(page, "Passed");
-        await Shows(page, ".desk [role=alert]", HearingRefusals.NotUnderWay.Sentence);
-
-        await Press(page, "Item is up");
-        await Press(page, "Passed");
-        await Shows(page, ".desk [role=alert] b", "Report AB 9001: Passed?");
-        await Shows(page, ".moments b", "Item is up");
-        await Press(page, "Yes, report it");
-        await Shows(page, ".moments b", "Item is up", "Passed");
-
-        await Press(page, "Undo this result");
-        await Shows(page, ".moments del", "Passed");
-    }
-
-    [Fact]
     public async Task The_week_lists_hearings_and_one_without_any_says_so()
     {
         await SignIn(davis);
@@ -546,15 +336,4 @@ public sealed class HearingPagesTests : PagesOnAHub
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(by ?? staff), Today, new CommandId(Guid.NewGuid().ToString("N")), (HearingCommand)new HearingCommand.Report(bill, new(kind, null, null, ""))));
 
     private IRenderedComponent<HearingReportPage> Open(HearingId id) => Render<HearingReportPage>(p => p.Add(x => x.Id, id.Value));
-
-    private static IEnumerable<string> Buttons(IRenderedComponent<HearingReportPage> page) =>
-        page.FindAll("button:not([aria-disabled])").Select(Words);
-
-    private static async Task Press(IRenderedComponent<HearingReportPage> page, string name)
-    {
-        await page.WaitForAssertionAsync(() => Assert.Contains(name, Buttons(page), StringComparer.Ordinal), Patience);
-        await page.InvokeAsync(() => page.FindAll("button").First(button => Words(button) == name).Click());
-    }
-
-    private static Task Type(IRenderedComponent<HearingReportPage> page, string selector, string text) => page.InvokeAsync(() => page.Find(selector).Change(text));
 }

@@ -2,19 +2,20 @@ using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Hearings;
 
 /// <summary>What staff do on a hearing's page.</summary>
-public sealed class HearingTimeTests : PagesOnAHub
+public sealed class HearingTimeTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly HearingId Later = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(21));
 
     protected override async Task Begin()
     {
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
-        await Do(Later, new HearingCommand.Observe("", [new("9 a.m.", "", "")], [new(Bill, null, HearingStanding.Set, null)]));
+        await DoOnce(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await DoOnce(Later, new HearingCommand.Observe("", [new("9 a.m.", "", "")], [new(Bill, null, HearingStanding.Set, null)]));
         await SignIn(await Hub.Join("staff", "Legislative staff", null, Duty.Staff));
     }
 

@@ -1,18 +1,19 @@
 using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Hearings;
 
-public sealed class VoteByTests : PagesOnAHub
+public sealed class VoteByTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly HearingId Hearing = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(30));
 
     protected override async Task Begin()
     {
-        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
-        await Do(Hearing, new HearingCommand.Observe("Senate Housing", [], [new(Bill, 1, HearingStanding.Set, null)]));
+        await DoOnce(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await DoOnce(Hearing, new HearingCommand.Observe("Senate Housing", [], [new(Bill, 1, HearingStanding.Set, null)]));
         await SignIn(await Hub.Join("davis", "Mayor", "Davis"));
         await Hub.CaughtUp();
     }

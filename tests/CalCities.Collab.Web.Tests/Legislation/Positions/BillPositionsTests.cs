@@ -13,13 +13,14 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Positions;
 
 /// <summary>The positions on a bill's page, as staff, a chair and everyone else meet them, on a real hub.</summary>
-public sealed class BillPositionsTests : PagesOnAHub
+public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
     private GroupId eq, board;
     private MemberId staff, president, davis;
     private BillView view = BillView.Unknown;
     private int sent;
+
+    private BillId Bill => OwnBill.Number.Id;
 
     protected override async Task Begin()
     {
@@ -28,7 +29,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         president = await Hub.Join("president", "Mayor", "Ojai", seats: (board, Role.Chair));
         davis = await Hub.Join("davis", "Mayor", "Davis", seats: (eq, Role.Member));
-        view = await Observe(SomeBills.Observed);
+        view = await Observe(OwnBill);
     }
 
     [Fact]
@@ -149,7 +150,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Shows(Open(), "tbody td .small", "No recommendation: the motion failed", "The vote");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_recommendation_on_a_bill_that_was_replaced_since_says_so_beside_it_and_on_the_Board_s_posted_agenda()
     {
         var meeting = new MeetingId("board-june");
@@ -172,7 +173,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     public async Task After_an_amendment_it_is_stale_everywhere_until_staff_confirm_it()
     {
         await Resolve(board, GroupPower.Decides, Position.Oppose);
-        view = await Observe(Amended(SomeBills.Observed.Subject!));
+        view = await Observe(Amended(OwnBill.Subject!));
         await SignIn(staff);
 
         var page = Open();
@@ -209,7 +210,8 @@ public sealed class BillPositionsTests : PagesOnAHub
     [Fact]
     public async Task Where_the_Legislature_corrects_a_version_s_words_the_position_on_them_says_so()
     {
-        BillObservation Words(char hash, int day) => SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(day), Words = [new("20250AB900199INT", new string(hash, 64), "")] };
+        BillObservation Words(char hash, int day) =>
+            OwnBill with { AsOf = OwnBill.AsOf.AddDays(day), Words = [new("20250AB900199INT", new string(hash, 64), "")] };
         view = await Observe(Words('a', 1));
         await SignIn(davis);
         await Resolve(board, GroupPower.Decides, Position.Support);
@@ -225,14 +227,14 @@ public sealed class BillPositionsTests : PagesOnAHub
     public async Task An_amendment_that_comes_while_staff_read_is_shown_before_they_confirm()
     {
         await Resolve(board, GroupPower.Decides, Position.Oppose);
-        view = await Observe(Amended(SomeBills.Observed.Subject!));
+        view = await Observe(Amended(OwnBill.Subject!));
         await SignIn(staff);
         var page = Open();
         await page.WaitForElementAsync("#confirm-reason", Patience);
         await Type(page, "#confirm-reason", "Only dates moved.");
         await Type(page, "#confirm-direction", "Board, June");
 
-        var again = Amended(SomeBills.Observed.Subject!);
+        var again = Amended(OwnBill.Subject!);
         view = await Observe(again with
         {
             AsOf = again.AsOf.AddDays(1),
@@ -247,14 +249,14 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".stale")), Patience);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Staff_find_the_positions_that_an_import_left_behind_with_what_changed_and_what_can_be_done()
     {
         await Resolve(board, GroupPower.Decides, Position.Oppose);
         await Hub.CaughtUp();
         await Shows(Render<StalePositions>(), "p", "Every current position was taken or confirmed on the latest text of its bill.");
 
-        view = await Observe(Amended(SomeBills.Observed.Subject!));
+        view = await Observe(Amended(OwnBill.Subject!));
         var stale = Render<StalePositions>();
         await Shows(stale, "li", "AB 9001 ▼ Oppose Now: Amended Senate, Jun 23, 2025 What changed in AB 9001 Confirm, ask the body, or reopen the position on AB 9001");
         Assert.Equal([$"/bills/{Bill}/compare/99/90", $"/bills/{Bill}?tab=positions#positions"],
@@ -299,14 +301,14 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         var today = California.Date(TestClock.Now);
         await Resolve(board, GroupPower.Decides, Position.Watch, directions: "Ask the author for grants.");
-        view = await Observe(Amended(SomeBills.Observed.Subject!));
+        view = await Observe(Amended(OwnBill.Subject!));
         await Resolve(board, GroupPower.Decides, Position.Oppose, motion: 2);
         await SignIn(davis);
 
         await Shows(Open(), "details li", $"board ▼ Oppose {today} · Amended Senate, Jun 23, 2025", $"board ● Watch {today} · Introduced, Feb 19, 2025 Ask the author for grants.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_bill_that_was_replaced_is_the_body_s_to_judge_and_its_chair_asks_it()
     {
         await Resolve(board, GroupPower.Decides, Position.Oppose);
@@ -333,7 +335,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Shows(docket, "li a", "AB 9001: does the position stand on the amended text?");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_docket_that_is_empty_is_not_shown_and_only_its_keepers_take_from_it()
     {
         await SignIn(davis);
@@ -346,11 +348,12 @@ public sealed class BillPositionsTests : PagesOnAHub
         Assert.Empty(docket.FindAll("button"));
     }
 
-    private static BillObservation Amended(string subject) => SomeBills.Observed with
+    private BillObservation Amended(string subject) => OwnBill with
     {
-        AsOf = SomeBills.Observed.AsOf.AddDays(100),
+        AsOf = OwnBill.AsOf.AddDays(100),
         Subject = subject,
-        Versions = SomeBills.Observed.Versions!.Value.Add(new BillVersion("20250AB900190AMD", 90, new DateOnly(2025, 6, 23), "Amended Senate", subject, null, null, null, null, null, null)),
+        Versions = OwnBill.Versions!.Value.Add(new BillVersion("20250AB900190AMD", 90, new DateOnly(2025, 6, 23),
+            "Amended Senate", subject, null, null, null, null, null, null)),
         Words = [new("20250AB900199INT", new string('a', 64), ""), new("20250AB900190AMD", new string('b', 64), "")],
     };
 

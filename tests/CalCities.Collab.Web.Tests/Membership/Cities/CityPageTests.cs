@@ -8,7 +8,7 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Cities;
 
-public sealed class CityPageTests : PagesOnAHub
+public sealed class CityPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly CityId Davis = new("davis");
 
@@ -20,20 +20,20 @@ public sealed class CityPageTests : PagesOnAHub
         await Hub.Found(GroupId.Assembly.Value, "General Assembly", GroupKind.GeneralAssembly);
         eq = await Hub.Found("eq", "Environmental Quality");
         valley = await Hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division);
-        await Do(Davis, new CityCommand.Register("Davis", "Yolo", valley));
-        await Do(Davis, new CityCommand.Admit(new DateOnly(1950, 7, 1)));
-        await Do(Davis, new CityCommand.Withdraw(new DateOnly(2018, 1, 1)));
-        await Do(Davis, new CityCommand.Admit(new DateOnly(2020, 1, 1)));
+        await DoOnce(Davis, new CityCommand.Register("Davis", "Yolo", valley));
+        await DoOnce(Davis, new CityCommand.Admit(new DateOnly(1950, 7, 1)));
+        await DoOnce(Davis, new CityCommand.Withdraw(new DateOnly(2018, 1, 1)));
+        await DoOnce(Davis, new CityCommand.Admit(new DateOnly(2020, 1, 1)));
         mayor = await Hub.Join("mayor", "Mayor", "Davis", seats: (eq, Role.Member));
         vice = await Hub.Join("vice", "Vice Mayor", "Davis", seats: (eq, Role.Member));
         clerk = await Hub.Join("clerk", "City Clerk", "Davis", Duty.CityClerk);
         other = await Hub.Join("other", "City Clerk", "Colfax", Duty.CityClerk);
         foreach (var member in new[] { mayor, vice })
-            await Do(member, new MemberCommand.Sit(new LocalBody(Davis, LocalBody.Council)));
+            await DoOnce(member, new MemberCommand.Sit(new LocalBody(Davis, LocalBody.Council)));
         await Hub.CaughtUp();
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_city_shows_its_membership_its_division_and_its_officials_and_says_that_its_council_is_to_be_verified()
     {
         await SignIn(mayor);
@@ -78,7 +78,7 @@ public sealed class CityPageTests : PagesOnAHub
         Assert.Equal("/cities/davis/record", page.Find("a[href$='/record']").GetAttribute("href"));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Staff_correct_since_when_a_city_is_a_member_and_one_that_never_was_has_no_such_time()
     {
         await SignIn(await Hub.Join("staff", "Staff", null, Duty.Staff));

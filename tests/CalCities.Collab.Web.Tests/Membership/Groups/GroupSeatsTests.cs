@@ -1,11 +1,12 @@
 using Bunit;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Groups;
 
 /// <summary>A group's page as its appointing officers, the league's staff and everyone else meet it.</summary>
-public sealed class GroupSeatsTests : PagesOnAHub
+public sealed class GroupSeatsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly Appointer Valley = new("sacramento-valley");
     private static readonly DateTimeOffset October = new(2030, 10, 10, 7, 0, 0, TimeSpan.Zero);
@@ -15,13 +16,13 @@ public sealed class GroupSeatsTests : PagesOnAHub
 
     protected override async Task Begin()
     {
-        eq = await Hub.Found("eq", "Environmental Quality");
+        eq = await Hub.Found(Own["eq"], "Environmental Quality");
         valley = await Hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division);
         officer = await Hub.Join("officer", "Mayor", "Woodland", seats: (valley, Role.Chair));
         davis = await Hub.Join("davis", "Mayor", "Davis");
         colfax = await Hub.Join("colfax", "City Manager", "Colfax");
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
-        await Do(davis, new MemberCommand.Sit(new LocalBody(new("davis"), LocalBody.Council)));
+        await DoOnce(davis, new MemberCommand.Sit(new LocalBody(new("davis"), LocalBody.Council)));
         await Do(eq, new GroupCommand.Allot(Valley, 2));
         await Do(eq, new GroupCommand.Allot(Appointer.President, 1));
         await Do(eq, new GroupCommand.Appoint(davis, Role.Member, Valley, null, NextTerm: false));
@@ -37,7 +38,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(colfax);
 
-        var page = Open("eq");
+        var page = Open(eq.Value);
 
         await Shows(page, "table[aria-labelledby=roster] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Davis Mayor", "Colfax City Manager Alternate for Mayor, Davis You");
         await Shows(page, "#roster", "Roster 2 seated, 2 vacant");
@@ -53,7 +54,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_say_how_long_members_may_object_to_unanimous_consent()
     {
         await SignIn(staff);
-        var page = Open("eq", "settings");
+        var page = Open(eq.Value, "settings");
         await page.WaitForAssertionAsync(() => Assert.Equal("5", page.Find("#rules-objection").GetAttribute("value")), Patience);
 
         await page.InvokeAsync(() => page.Find("#rules-objection").ChangeAsync(new() { Value = "601" }));
@@ -63,7 +64,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='How it meets and votes']").SubmitAsync());
         await Shows(page, "form[aria-label='How it meets and votes'] .done", "The rules are saved.");
 
-        var fact = (await Hub.Grains.GetGrain<IGroupGrain>("eq").Tell()).Fact;
+        var fact = (await Hub.Grains.GetGrain<IGroupGrain>(eq.Value).Tell()).Fact;
         Assert.Equal(BodyRules.OfTheLeague with { ObjectionSeconds = 30 }, Assert.IsType<GroupFact>(fact).Rules);
     }
 
@@ -71,7 +72,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_say_how_long_before_a_regular_and_a_special_meeting_its_agenda_is_due()
     {
         await SignIn(staff);
-        var page = Open("eq", "settings");
+        var page = Open(eq.Value, "settings");
         await page.WaitForAssertionAsync(() => Assert.Equal(("72", "24"), (page.Find("#rules-notice").GetAttribute("value"), page.Find("#rules-special-notice").GetAttribute("value"))), Patience);
 
         await page.InvokeAsync(() => page.Find("#rules-notice").ChangeAsync(new() { Value = "96" }));
@@ -79,7 +80,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='How it meets and votes']").SubmitAsync());
         await Shows(page, "form[aria-label='How it meets and votes'] .done", "The rules are saved.");
 
-        var fact = (await Hub.Grains.GetGrain<IGroupGrain>("eq").Tell()).Fact;
+        var fact = (await Hub.Grains.GetGrain<IGroupGrain>(eq.Value).Tell()).Fact;
         Assert.Equal(BodyRules.OfTheLeague with { NoticeHours = 96, SpecialNoticeHours = 48 }, Assert.IsType<GroupFact>(fact).Rules);
     }
 
@@ -90,14 +91,15 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        await Shows(Open("eq"), "#roster ~ .closed-note", "That is not a majority. A policy committee needs one: ask the appointing bodies to fill seats with mayors and council members.");
+        await Shows(Open(eq.Value), "#roster ~ .closed-note", "That is not a majority. A policy committee needs one: "
+            + "ask the appointing bodies to fill seats with mayors and council members.");
     }
 
     [Fact]
     public async Task An_appointing_officer_fills_and_vacates_the_seats_of_their_own_body_and_is_offered_no_others()
     {
         await SignIn(officer);
-        var page = Open("eq");
+        var page = Open(eq.Value);
         await Shows(page, "#seat-by option", "Sacramento Valley (1 vacant)");
         Assert.Empty(page.FindAll("[aria-label='Next term'], [aria-label='Open-meeting guard']"));
 
@@ -123,7 +125,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await Do(eq, new GroupCommand.Appoint(colfax, Role.Member, Valley, null, NextTerm: false));
         await Hub.CaughtUp();
         await SignIn(officer);
-        var page = Open("eq");
+        var page = Open(eq.Value);
         await Shows(page, "#seat-by option", "Sacramento Valley (filled)");
 
         await Choose(page, "woodland");
@@ -137,7 +139,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_plan_a_term_fill_its_roster_and_set_the_guard()
     {
         await SignIn(staff);
-        var page = Open("eq");
+        var page = Open(eq.Value);
         await Shows(page, "#seat-by option", "Sacramento Valley (1 vacant)", "The President (1 vacant)", "Nobody: an additional seat");
 
         GoTo("tab=settings");
@@ -163,7 +165,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await Shows(page, "#keeping ~ details:nth-of-type(2) summary", "Open-meeting guard: warn");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_group_that_was_merged_says_where_its_work_goes_on_and_offers_nothing()
     {
         var ps = await Hub.Found("ps", "Public Safety");
@@ -174,7 +176,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         var page = Open("ps");
 
         await Shows(page, "[aria-label=Ended]", "This group has ended. Its work continues in Environmental Quality. Its posts are kept.");
-        Assert.Equal("/groups/eq", page.Find("[aria-label=Ended] a").GetAttribute("href"));
+        Assert.Equal($"/groups/{eq}", page.Find("[aria-label=Ended] a").GetAttribute("href"));
         Assert.Empty(page.FindAll("#keeping, .vacate, header a.btn"));
         var groups = Render<GroupsPage>();
         await Shows(groups, "[aria-labelledby=ended] li", "Public Safety");
@@ -185,7 +187,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_rename_a_group_say_who_appoints_how_many_and_end_it_with_a_second_press()
     {
         await SignIn(staff);
-        var page = Open("eq", "settings");
+        var page = Open(eq.Value, "settings");
         await Shows(page, "#group-power option", "Takes no positions", "Recommends positions to the Board", "Decides positions", "Shares information; takes no votes");
 
         await page.InvokeAsync(() => page.Find("#group-name").ChangeAsync("Environment"));

@@ -1,13 +1,14 @@
 using Bunit;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace CalCities.Collab.Groups;
 
 /// <summary>Who can join, on the members' page of a group, and what an upgrade adds to an older league.</summary>
-public sealed class JoiningPageTests : PagesOnAHub
+public sealed class JoiningPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private static readonly GroupId Clerks = new("city-clerks"), Coast = new("coastal-cities-group"), Latino = new("latino");
 
@@ -15,13 +16,13 @@ public sealed class JoiningPageTests : PagesOnAHub
 
     protected override async Task Begin()
     {
-        await Do(Clerks, new GroupCommand.Found("City Clerks", GroupKind.Department, LeagueUpgrade.FormerScopes[1]));
-        await Do(Coast, new GroupCommand.Found("Coastal Cities Group", GroupKind.Exchange, "Written by staff."));
-        await Do(Latino, new GroupCommand.Found("Latino and Latina", GroupKind.Caucus, LeagueUpgrade.FormerScopes[2]));
+        await DoOnce(Clerks, new GroupCommand.Found("City Clerks", GroupKind.Department, LeagueUpgrade.FormerScopes[1]));
+        await DoOnce(Coast, new GroupCommand.Found("Coastal Cities Group", GroupKind.Exchange, "Written by staff."));
+        await DoOnce(Latino, new GroupCommand.Found("Latino and Latina", GroupKind.Caucus, LeagueUpgrade.FormerScopes[2]));
         var division = await Hub.Found("redwood-empire", "Redwood Empire", GroupKind.Division);
-        await Do(new CityId("eureka"), new CityCommand.Register("Eureka", "Humboldt", division));
-        await Do(new CityId("eureka"), new CityCommand.Admit(new(1950, 1, 1)));
-        await Do(new CityId("arcata"), new CityCommand.Register("Arcata", "Humboldt", division));
+        await DoOnce(new CityId("eureka"), new CityCommand.Register("Eureka", "Humboldt", division));
+        await DoOnce(new CityId("eureka"), new CityCommand.Admit(new(1950, 1, 1)));
+        await DoOnce(new CityId("arcata"), new CityCommand.Register("Arcata", "Humboldt", division));
         clerk = await Hub.Join("clerk", "Deputy City Clerk", "Eureka");
         mayor = await Hub.Join("mayor", "Mayor", "Eureka");
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
@@ -62,7 +63,7 @@ public sealed class JoiningPageTests : PagesOnAHub
             "Cities 2", "Humboldt County", "Arcata*, Eureka", "* Not currently a member of the league.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_upgrade_gives_an_older_league_the_new_sentences_and_lists_keeps_what_staff_wrote_and_opens_nothing()
     {
         var groups = Hub.Services.GetRequiredService<GroupQueries>();

@@ -7,6 +7,7 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>The inbox, its bell and what one follows, over a real hub.</summary>
-public sealed class InboxPageTests : PagesOnAHub
+public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private const string
         Titles = "ul[aria-label=Notifications] b",
@@ -22,18 +23,18 @@ public sealed class InboxPageTests : PagesOnAHub
         Mentioned = "Mayor, Davis mentioned you in “Rates”.",
         TwoPosts = "There are 2 new posts in “Rates”.";
 
-    private static readonly ThreadId Rates = new("rates");
     private GroupId eq;
     private MemberId davis, arcata, clerk;
 
+    private ThreadId Rates => new(Own["rates"]);
     private string Address => Services.GetRequiredService<Microsoft.AspNetCore.Components.NavigationManager>().Uri;
 
     protected override async Task Begin()
     {
-        eq = await Hub.Found("eq", "Environmental Quality");
-        davis = await Hub.Join("eq-chair", "Mayor", "Davis", seats: (eq, Role.Chair));
-        arcata = await Hub.Join("eq-member-01", "Mayor", "Arcata", seats: (eq, Role.Member));
-        clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
+        eq = await Hub.Found(Own["eq"], "Environmental Quality");
+        davis = await Hub.Join(Own["eq-chair"], "Mayor", "Davis", seats: (eq, Role.Chair));
+        arcata = await Hub.Join(Own["eq-member-01"], "Mayor", "Arcata", seats: (eq, Role.Member));
+        clerk = await Hub.Join(Own["clerk"], "Clerk", null, Duty.Clerk);
         await Send(davis, Rates, new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
     }
 
@@ -125,7 +126,8 @@ public sealed class InboxPageTests : PagesOnAHub
         await Post("three", "Third @Mayor, Arcata", arcata);
 
         await Shows(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
-        Assert.Equal(["/threads/rates#post-three", "/threads/rates#post-one", "/groups/eq"], page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
+        Assert.Equal([$"/threads/{Rates}#post-three", $"/threads/{Rates}#post-one", $"/groups/{eq}"],
+            page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
         await Shows(bell, ".bell .count", "2");
         Assert.Equal("Inbox, 2 new", bell.Find(".bell").GetAttribute("aria-label"));
         await Shows(page, "h1", "Inbox: 2 new");

@@ -1,12 +1,13 @@
 using Bunit;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Members;
 
-public sealed class DirectoryTests : PagesOnAHub
+public sealed class DirectoryTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
 {
     private const string OfDavis = "Davis Yolo County · Sacramento Valley";
     private const string OfCanada = "La Cañada Flintridge Los Angeles County · Not a member City Manager";
@@ -19,14 +20,14 @@ public sealed class DirectoryTests : PagesOnAHub
     {
         eq = await Hub.Found("eq", "Environmental Quality");
         valley = await Hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division);
-        await Do(Davis, new CityCommand.Register("Davis", "Yolo", valley));
-        await Do(Davis, new CityCommand.Admit(new DateOnly(1990, 1, 1)));
-        await Do(Canada, new CityCommand.Register("La Cañada Flintridge", "Los Angeles", new("los-angeles-county")));
-        await Do(eq, new GroupCommand.Allot(new("sacramento-valley"), 2));
+        await DoOnce(Davis, new CityCommand.Register("Davis", "Yolo", valley));
+        await DoOnce(Davis, new CityCommand.Admit(new DateOnly(1990, 1, 1)));
+        await DoOnce(Canada, new CityCommand.Register("La Cañada Flintridge", "Los Angeles", new("los-angeles-county")));
+        await DoOnce(eq, new GroupCommand.Allot(new("sacramento-valley"), 2));
         mayor = await Hub.Join("mayor", "Mayor", "Davis", seats: (valley, Role.Chair));
         manager = await Hub.Join("manager", "City Manager", "La Cañada Flintridge");
-        await Do(mayor, new MemberCommand.Sit(new LocalBody(Davis, LocalBody.Council)));
-        await Do(eq, new GroupCommand.Appoint(mayor, Role.Member, new("sacramento-valley"), null, NextTerm: false));
+        await DoOnce(mayor, new MemberCommand.Sit(new LocalBody(Davis, LocalBody.Council)));
+        await DoOnce(eq, new GroupCommand.Appoint(mayor, Role.Member, new("sacramento-valley"), null, NextTerm: false));
         await Hub.CaughtUp();
         await SignIn(manager);
     }
@@ -47,7 +48,7 @@ public sealed class DirectoryTests : PagesOnAHub
         await Shows(page, "[role=status]", "Nothing found. Try one word of a name, office, city or county.");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Someone_who_joins_is_there_without_searching_again()
     {
         var page = Render<DirectoryPage>();
@@ -58,7 +59,7 @@ public sealed class DirectoryTests : PagesOnAHub
         await Shows(page, ".directory > li", OfCanada, $"{OfDavis} City Clerk Mayor");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_long_list_shows_two_screens_at_first_and_the_rest_on_demand()
     {
         for (var i = 0; i <= DirectoryPage.AtFirst; i++)
@@ -89,7 +90,7 @@ public sealed class DirectoryTests : PagesOnAHub
         await Shows(page, "[aria-labelledby=seats] li", "Environmental Quality Appointed by: Sacramento Valley Member");
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_suspended_person_is_shown_as_taking_no_part()
     {
         await Do(mayor, new MemberCommand.Suspend("Left office"));
