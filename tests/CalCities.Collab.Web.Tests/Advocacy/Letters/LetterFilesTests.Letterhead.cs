@@ -13,7 +13,7 @@ namespace CalCities.Collab.Letters;
 
 public sealed partial class LetterFilesTests
 {
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_uploaded_letterhead_is_on_the_letter_and_a_sent_letter_keeps_it_when_it_is_removed()
     {
         using var browser = await host.Browser(davis);

@@ -14,24 +14,27 @@ using CalCities.Collab.Shell;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Letters as files from the whole program: who gets which.</summary>
-public sealed partial class LetterFilesTests : IAsyncLifetime
+public sealed partial class LetterFilesTests(LetterFilesTests.League shared) : IClassFixture<LetterFilesTests.League>, IAsyncLifetime
 {
-    private static readonly BillId Bill = SomeBills.Number.Id;
+    private readonly League league = OwnHubAttribute.IsOnThisTest ? new() : shared;
+    private readonly BillObservation seen = OwnBills.Next();
+    private readonly MemberId davis = new("davis"), ojai = new("ojai"), staff = new("staff");
     private WholeHost host = null!;
-    private MemberId davis, ojai, staff;
     private int sent;
+
+    private BillId Bill => seen.Number.Id;
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
-        (davis, ojai, staff) = (await host.Join("davis", "Mayor", "Davis"), await host.Join("ojai", "Mayor", "Ojai"), await host.Join("staff", "=cmd|staff", null, Duty.Staff));
-        await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
-        await host.Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        if (OwnHubAttribute.IsOnThisTest)
+            await league.InitializeAsync();
+        host = league.Host;
+        await host.Do(Bill, new BillCommand.Observe(seen));
         await Do(staff, PositionId.Of(Bill), new PositionCommand.TakeUnderPolicy(new(Meetings.Position.Oppose, "", ""), "Summary, p. 12"));
         await Write(new LetterCommand.Begin(new(AddresseeKind.Floor, "AFLOOR", "Assembly"), "City of Davis"));
     }
 
-    public ValueTask DisposeAsync() => host.DisposeAsync();
+    public ValueTask DisposeAsync() => OwnHubAttribute.IsOnThisTest ? league.DisposeAsync() : ValueTask.CompletedTask;
 
     [Fact]
     public async Task A_draft_is_a_file_for_its_own_city_and_a_sent_letter_for_every_member()
@@ -87,7 +90,7 @@ public sealed partial class LetterFilesTests : IAsyncLifetime
             foreach (var read in new[] { "pdf.txt", "letter.txt" })
             {
                 var words = string.Join(' ', (await File.ReadAllTextAsync(Path.Combine(folder, read), Cancel)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-                foreach (var wanted in new[] { "City of Davis", "AB 9001", "Oppose", "Keep it local.", "Mayor" })
+                foreach (var wanted in new[] { "City of Davis", $"{seen.Number}", "Oppose", "Keep it local.", "Mayor" })
                     Assert.Contains(wanted, words, StringComparison.OrdinalIgnoreCase);
             }
         }
@@ -118,7 +121,8 @@ public sealed partial class LetterFilesTests : IAsyncLifetime
         Assert.Equal(["letters.csv", "davis-1.pdf"], zip.Entries.Select(entry => entry.FullName));
         using var table = new StreamReader(await zip.Entries[0].OpenAsync(Cancel));
         var today = California.Day(TestClock.Now).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-        Assert.Equal($"city,county,division,bill,position,own_position,to,sent_on,marked_by,file\nDavis,Yolo,sacramento-valley,AB 9001,Oppose,no,Assembly,{today},\"Mayor, Davis\",davis-1.pdf\n",
+        Assert.Equal("city,county,division,bill,position,own_position,to,sent_on,marked_by,file\n"
+            + $"Davis,Yolo,sacramento-valley,{seen.Number},Oppose,no,Assembly,{today},\"Mayor, Davis\",davis-1.pdf\n",
             (await table.ReadToEndAsync(Cancel)).ReplaceLineEndings("\n"));
     }
 
@@ -150,4 +154,20 @@ public sealed partial class LetterFilesTests : IAsyncLifetime
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public sealed class League : IAsyncLifetime
+    {
+        public WholeHost Host { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Host = await WholeHost.Start();
+            await Host.Join("davis", "Mayor", "Davis");
+            await Host.Join("ojai", "Mayor", "Ojai");
+            await Host.Join("staff", "=cmd|staff", null, Duty.Staff);
+            await Host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
+        }
+
+        public ValueTask DisposeAsync() => Host.DisposeAsync();
+    }
 }

@@ -11,6 +11,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
@@ -20,38 +21,46 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Feeds;
 
 /// <summary>Feeds as calendars and readers get them: without a session, by the whole program, read back by parsers that know nothing of it.</summary>
-public sealed class FeedsTests : IAsyncLifetime
+public sealed class FeedsTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
-    private static readonly GroupId Eq = new("eq"), Ps = new("ps");
-    private static readonly MeetingId June = new("june"), Fire = new("fire");
     private static readonly Meetings.Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeSeconds(TestClock.Now.AddDays(9).ToUnixTimeSeconds());
-    private static readonly BillId Trees = SomeBills.Number.Id;
-    private WholeHost host = null!;
+    private static int daysTaken;
+
+    /// <summary>A committee has one hearing a day, so each test has a day of its own.</summary>
+    private readonly DateOnly hearingDay = California.Day(Soon).AddDays(Interlocked.Increment(ref daysTaken));
+    private readonly WholeHost host = shared.Host;
+    private readonly OwnIds own = new();
+    private readonly BillObservation seen = OwnBills.Next();
     private HttpClient anyone = null!;
     private MemberId davis, staff;
     private int sent;
 
+    private GroupId Eq => new(own["eq"]);
+    private GroupId Ps => new(own["ps"]);
+    private MeetingId June => new(own["june"]);
+    private MeetingId Fire => new(own["fire"]);
+    private BillNumber Number => seen.Number;
+    private BillId Trees => Number.Id;
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
         anyone = await host.Browser(null);
         anyone.DefaultRequestHeaders.Remove("Accept");
         await host.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, ""));
         await host.Do(Ps, new GroupCommand.Found("Public Safety", GroupKind.PolicyCommittee, ""));
-        await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed));
-        staff = await host.Join("staff", "Staff", null, Duty.Staff);
-        davis = await host.Join("davis", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
+        await host.Do(Trees, new BillCommand.Observe(seen));
+        staff = await host.Join(own["staff"], "Staff", null, Duty.Staff);
+        davis = await host.Join(own["davis"], "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         await Do(staff, June, new MeetingCommand.Schedule(Eq, "June meeting", false, Soon, Hall));
         await Do(staff, Fire, new MeetingCommand.Schedule(Ps, "June meeting", false, Soon, Hall));
     }
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         anyone.Dispose();
-        await host.DisposeAsync();
+        return ValueTask.CompletedTask;
     }
 
     [Fact]
@@ -73,7 +82,8 @@ public sealed class FeedsTests : IAsyncLifetime
         // Who follows another group has its meetings too; a group's own calendar has them alone.
         await Do(davis, FollowingId.Of(davis), new FollowingCommand.Follow(SubjectId.Of(Ps.Stream)));
         Assert.Equal(2, (await Calendar(address)).Events.Count);
-        Assert.Equal("meeting-fire@calcities-collab", Assert.Single((await Calendar($"/feeds/{await Key()}/groups/ps.ics")).Events).Uid);
+        Assert.Equal($"meeting-{Fire}@calcities-collab",
+            Assert.Single((await Calendar($"/feeds/{await Key()}/groups/{Ps}.ics")).Events).Uid);
     }
 
     [Fact]
@@ -91,15 +101,15 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task A_hearing_of_a_followed_bill_takes_the_day_until_its_hour_is_known_and_goes_with_the_bill()
     {
-        var hearing = HearingId.Of("CX15", California.Day(Soon));
+        var hearing = HearingId.Of("CX15", hearingDay);
         await host.Do(hearing, new HearingCommand.Observe("", null, [new(Trees, null, HearingStanding.Set, null)]));
         await Do(davis, FollowingId.Of(davis), new FollowingCommand.Follow(SubjectId.Of(Trees.Stream)));
         var listed = await Hearing();
-        Assert.Equal(("AB 9001: Assembly Local Government", false, "CONFIRMED"), (listed.Summary, listed.Start!.HasTime, listed.Status));
+        Assert.Equal(($"{Number}: Assembly Local Government", false, "CONFIRMED"), (listed.Summary, listed.Start!.HasTime, listed.Status));
         var letters = (await Calendar($"/feeds/{await Key()}/calendar.ics")).Events
             .Single(entry => entry.Uid!.StartsWith("letters-", StringComparison.Ordinal));
         var due = LetterRules.Initial.Of("CX15").DueFor(hearing.Day).UtcDateTime;
-        Assert.Equal(("Letters due on AB 9001: Assembly Local Government", due), (letters.Summary, letters.Start!.AsUtc));
+        Assert.Equal(($"Letters due on {Number}: Assembly Local Government", due), (letters.Summary, letters.Start!.AsUtc));
 
         await Do(staff, hearing, new HearingCommand.Arrange(new("1:30 p.m.", "Room 447", "", null, false)));
         var timed = await Hearing();
@@ -136,8 +146,8 @@ public sealed class FeedsTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, (await anyone.Open($"/feeds/{now}/calendar.ics")).StatusCode);
 
         using var unknown = await anyone.Open("/no/such/page");
-        foreach (var key in new[] { before, "davis", "CfDJ8AAAAAAAAAAAAAAAAAAAAAA", now[..^1] })
-            foreach (var what in new[] { "calendar.ics", "groups/eq.ics", $"bills/{Trees}.atom", $"bills/{Trees}/events" })
+        foreach (var key in new[] { before, davis.Value, "CfDJ8AAAAAAAAAAAAAAAAAAAAAA", now[..^1] })
+            foreach (var what in new[] { "calendar.ics", $"groups/{Eq}.ics", $"bills/{Trees}.atom", $"bills/{Trees}/events" })
                 await LooksLike(unknown, $"/feeds/{key}/{what}");
         foreach (var what in new[] { "groups/none.ics", "bills/202520260AB1.atom", "bills/nonsense.atom", "bills/202520260AB1/events" })
             await LooksLike(unknown, $"/feeds/{now}/{what}");
@@ -151,11 +161,16 @@ public sealed class FeedsTests : IAsyncLifetime
     {
         BodyMotion Motion(int motion) => new(new("board"), "Board of Directors", GroupPower.Decides, new("june"), motion, 1, 1);
         PositionWord Word(int said, ResolutionStanding standing) => new(said, WordKind.OfABody, new(Position.Support, "", ""), "", "20250AB900199INT", Soon.AddDays(said), null, Motion(said), standing);
-        var position = PositionView.Nothing with { Number = "AB 9001", Words = [Word(1, ResolutionStanding.Adopted), Word(2, ResolutionStanding.Rejected)] };
+        var position = PositionView.Nothing with
+        {
+            Number = $"{Number}", Words = [Word(1, ResolutionStanding.Adopted), Word(2, ResolutionStanding.Rejected)],
+        };
 
-        var told = Assert.Single(BillFeed.Of(SomeBills.After(SomeBills.Observed, Amended), [], new([]), position));
+        var told = Assert.Single(BillFeed.Of(SomeBills.After(seen, Amended), [], new([]), position));
 
-        Assert.Equal(("AB 9001: the league’s position was Support", "Board of Directors. Support. The Board has since voted No on whether it still stands.", Soon.AddDays(2)), (told.Title, told.Words, told.At));
+        Assert.Equal(($"{Number}: the league’s position was Support",
+            "Board of Directors. Support. The Board has since voted No on whether it still stands.", Soon.AddDays(2)),
+            (told.Title, told.Words, told.At));
     }
 
     [Fact]
@@ -167,11 +182,12 @@ public sealed class FeedsTests : IAsyncLifetime
 
         await Do(staff, PositionId.Of(Trees), new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Support, "", ""), "Urban forests, p. 4"));
         var taken = Assert.Single((await Feed(address, entries: 1)).Items);
-        Assert.Equal("AB 9001: the league’s position is Support", taken.Title.Text);
+        Assert.Equal($"{Number}: the league’s position is Support", taken.Title.Text);
 
         await host.Do(Trees, new BillCommand.Observe(Amended));
         var feed = await Feed(address, entries: 2);
-        Assert.Equal(["AB 9001: the league’s position is Support", "AB 9001: amended"], feed.Items.Select(item => item.Title.Text).Order(StringComparer.Ordinal).Reverse());
+        Assert.Equal([$"{Number}: the league’s position is Support", $"{Number}: amended"],
+            feed.Items.Select(item => item.Title.Text).Order(StringComparer.Ordinal).Reverse());
         Assert.Contains("has since been amended", Assert.IsType<TextSyndicationContent>(feed.Items.Single(item => item.Title.Text.EndsWith("Support", StringComparison.Ordinal)).Content).Text, StringComparison.Ordinal);
         Assert.Equal(feed.Items.Select(item => item.Id), (await Feed(address)).Items.Select(item => item.Id));
         Assert.Equal(3, feed.Items.Select(item => item.Id).Append(feed.Id).Distinct(StringComparer.Ordinal).Count());
@@ -182,7 +198,7 @@ public sealed class FeedsTests : IAsyncLifetime
 
         var replaced = Amended.Versions!.Value[0] with { Id = "20250AB900197AMD", Order = 97, Subject = "Sweepstakes." };
         await host.Do(Trees, new BillCommand.Observe(Amended with { AsOf = Amended.AsOf.AddDays(1), Subject = replaced.Subject, Versions = Amended.Versions!.Value.Insert(0, replaced) }));
-        Assert.Equal(["AB 9001: amended", "AB 9001: amended into a different bill (a “gut and amend”)"],
+        Assert.Equal([$"{Number}: amended", $"{Number}: amended into a different bill (a “gut and amend”)"],
             (await Feed(address, entries: 3)).Items.Select(item => item.Title.Text).Where(title => title.Contains("amended", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
         // Read again until the host has heard of it.
@@ -204,10 +220,10 @@ public sealed class FeedsTests : IAsyncLifetime
     {
         var address = $"/feeds/{await Key()}/bills/{Trees}.atom";
         var died = SomeBills.Action(2025, 4, 1, 4, "Died.", "Assembly", "Committee", "CX15", "Died");
-        await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed with { History = SomeBills.Observed.History!.Value.Add(died) }));
+        await host.Do(Trees, new BillCommand.Observe(seen with { History = seen.History!.Value.Add(died) }));
         Assert.Single((await Feed(address, entries: 1)).Items);
 
-        var history = SomeBills.Observed.History!.Value.Add(died with { Text = "Enrolled.", Status = "Enrolled" });
+        var history = seen.History!.Value.Add(died with { Text = "Enrolled.", Status = "Enrolled" });
         await host.Do(Trees, new BillCommand.Observe(Amended with { History = history, Rescinded = [died] }));
 
         var words = (await Feed(address, entries: 2)).Items.Select(item => ((TextSyndicationContent)item.Content).Text);
@@ -217,24 +233,27 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task A_hearing_of_which_the_bill_s_history_says_nothing_is_in_its_feed_as_it_stands()
     {
-        var (address, hearing) = ($"/feeds/{await Key()}/bills/{Trees}.atom", HearingId.Of("CX15", California.Day(Soon)));
+        var (address, hearing) = ($"/feeds/{await Key()}/bills/{Trees}.atom", HearingId.Of("CX15", hearingDay));
         await host.Do(hearing, new HearingCommand.Observe("", [new("1:30 p.m.", "Room 447", "")], [new(Trees, null, HearingStanding.Set, null)]));
+        await CaughtUp();
         var set = Assert.Single((await Feed(address)).Items);
-        Assert.Equal(("AB 9001: hearing set", $"{HearingWords.Day(hearing.Day)}, Assembly Local Government, 1:30 p.m., Room 447"), (set.Title.Text, Assert.IsType<TextSyndicationContent>(set.Content).Text));
+        Assert.Equal(($"{Number}: hearing set", $"{HearingWords.Day(hearing.Day)}, Assembly Local Government, 1:30 p.m., Room 447"),
+            (set.Title.Text, Assert.IsType<TextSyndicationContent>(set.Content).Text));
 
         await Do(staff, hearing, new HearingCommand.List(new(Trees, null, HearingStanding.Cancelled, null)));
         var cancelled = Assert.Single((await Feed(address)).Items);
-        Assert.Equal(("AB 9001: hearing canceled", false), (cancelled.Title.Text, cancelled.Id == set.Id));
+        Assert.Equal(($"{Number}: hearing canceled", false), (cancelled.Title.Text, cancelled.Id == set.Id));
     }
 
     [Fact]
     public async Task Of_two_committees_that_hear_a_bill_on_one_day_its_feed_tells_both_whichever_its_history_names()
     {
-        var (today, day) = (California.Day(TestClock.Now), California.Day(Soon));
+        var (today, day) = (California.Day(TestClock.Now), hearingDay);
         var set = SomeBills.Action(today.Year, today.Month, today.Day, 4, FormattableString.Invariant($"Set for hearing {day:MMMM d}."), "Assembly", "Committee", "CX15", "In Committee Process");
-        await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(1), History = SomeBills.Observed.History!.Value.Add(set) }));
+        await host.Do(Trees, new BillCommand.Observe(seen with { AsOf = seen.AsOf.AddDays(1), History = seen.History!.Value.Add(set) }));
         foreach (var committee in new[] { "CX15", "CX10" })
             await host.Do(HearingId.Of(committee, day), new HearingCommand.Observe("", null, [new(Trees, null, HearingStanding.Set, null)]));
+        await CaughtUp();
 
         Assert.Equal([$"{HearingWords.Day(day)}, Assembly CX10", set.Text],
             (await Feed($"/feeds/{await Key()}/bills/{Trees}.atom")).Items.Select(item => Assert.IsType<TextSyndicationContent>(item.Content).Text));
@@ -243,12 +262,12 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task An_end_that_staff_took_back_leaves_the_feed_and_a_later_one_is_told()
     {
-        var (rule, address) = (new BillNumber("20252026", 0, "RULE", 1), $"/feeds/{await Key()}/bills/202520260RULE1.atom");
+        var (rule, address) = (new BillNumber("20252026", 0, "RULE", 2), $"/feeds/{await Key()}/bills/202520260RULE2.atom");
         await Do(staff, rule.Id, new BillCommand.Enter(rule, "Small engines", new("Air Resources Board", "2026-07", null, "")));
         await Note("Adopted by the board", MeasureEnd.Adopted);
         await Note("Published", null);
         var mistaken = Assert.Single((await Feed(address)).Items);
-        Assert.Equal("Rulemaking 1: adopted", mistaken.Title.Text);
+        Assert.Equal("Rulemaking 2: adopted", mistaken.Title.Text);
 
         await Note("It was another rulemaking", MeasureEnd.TakenBack);
         Assert.Empty((await Feed(address)).Items);
@@ -264,7 +283,7 @@ public sealed class FeedsTests : IAsyncLifetime
     public async Task What_happens_to_a_bill_is_streamed_as_it_happens_and_after_a_break_from_where_it_broke()
     {
         var address = new Uri($"/feeds/{await Key()}/bills/{Trees}/events", UriKind.Relative);
-        var hearing = HearingId.Of("CX15", California.Day(Soon));
+        var hearing = HearingId.Of("CX15", hearingDay);
         string last;
         using (var open = await anyone.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, Cancel))
         {
@@ -273,9 +292,9 @@ public sealed class FeedsTests : IAsyncLifetime
             Assert.True(await events.MoveNextAsync());
             Assert.Equal("here", events.Current.EventType);
             await host.Do(Trees, new BillCommand.Observe(Amended));
-            Assert.Equal("AB 9001: amended", await Next(events));
+            Assert.Equal($"{Number}: amended", await Next(events));
             await host.Do(hearing, new HearingCommand.Observe("", null, [new(Trees, null, HearingStanding.Set, null)]));
-            Assert.Equal("AB 9001: hearing set", await Next(events));
+            Assert.Equal($"{Number}: hearing set", await Next(events));
             last = events.Current.EventId!;
         }
 
@@ -285,7 +304,8 @@ public sealed class FeedsTests : IAsyncLifetime
         using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", last } } };
         using var reopened = await anyone.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, Cancel);
         await using var missed = SseParser.Create(await reopened.Content.ReadAsStreamAsync(Cancel)).EnumerateAsync(Cancel).GetAsyncEnumerator(Cancel);
-        Assert.Equal(["AB 9001: hearing canceled", "AB 9001: the league’s position is Support"], new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
+        Assert.Equal([$"{Number}: hearing canceled", $"{Number}: the league’s position is Support"],
+            new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -308,13 +328,14 @@ public sealed class FeedsTests : IAsyncLifetime
         using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", $"{TestClock.Now.AddDays(-1).UtcTicks:D19}-" } } };
         using var reopened = await anyone.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, Cancel);
         await using var missed = SseParser.Create(await reopened.Content.ReadAsStreamAsync(Cancel)).EnumerateAsync(Cancel).GetAsyncEnumerator(Cancel);
-        Assert.Equal("AB 9001: the league’s position is Oppose", await Next(missed));
+        Assert.Equal($"{Number}: the league’s position is Oppose", await Next(missed));
 
         await host.Do(Trees, new BillCommand.Observe(Amended));
-        Assert.Equal(["AB 9001: amended", "AB 9001: the league’s position is Oppose"], new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
+        Assert.Equal([$"{Number}: amended", $"{Number}: the league’s position is Oppose"],
+            new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
         var last = missed.Current.EventId;
         await Do(staff, PositionId.Of(Trees), new PositionCommand.Confirm("The grants are as before.", "Minutes, p. 2"));
-        Assert.Equal("AB 9001: the league’s position is Oppose", await Next(missed));
+        Assert.Equal($"{Number}: the league’s position is Oppose", await Next(missed));
         Assert.True(string.CompareOrdinal(missed.Current.EventId, last) > 0);
     }
 
@@ -326,10 +347,11 @@ public sealed class FeedsTests : IAsyncLifetime
         return JsonDocument.Parse(events.Current.Data).RootElement.GetProperty("title").GetString();
     }
 
-    private static BillObservation Amended => SomeBills.Observed with
+    private BillObservation Amended => seen with
     {
-        AsOf = SomeBills.Observed.AsOf.AddDays(30),
-        Versions = [new BillVersion("20250AB900198AMD", 98, new(2025, 4, 2), "Amended Assembly", "Street trees: grants.", "Majority", false, true, false, false, false), .. SomeBills.Observed.Versions!.Value],
+        AsOf = seen.AsOf.AddDays(30),
+        Versions = [new BillVersion("20250AB900198AMD", 98, new(2025, 4, 2), "Amended Assembly", "Street trees: grants.",
+            "Majority", false, true, false, false, false), .. seen.Versions!.Value],
     };
 
     /// <summary>As the member's own page has it.</summary>
@@ -364,6 +386,8 @@ public sealed class FeedsTests : IAsyncLifetime
 
         static string Names(HttpResponseMessage message) => string.Join(' ', message.Headers.Concat(message.Content.Headers).Select(header => header.Key).Order(StringComparer.Ordinal));
     }
+
+    private async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
 
     private async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand
     {

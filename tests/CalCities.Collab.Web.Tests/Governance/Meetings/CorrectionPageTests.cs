@@ -10,9 +10,9 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The clerk presses a wrong fact in the minutes, the chair confirms, and pages, lists and the ledger follow.</summary>
-public sealed class CorrectionPageTests : IAsyncLifetime
+public sealed class CorrectionPageTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
-    private WholeHost host = null!;
+    private readonly WholeHost host = shared.Host;
     private SittingBody body = null!;
     private MemberId clerk;
     private HttpClient clerks = null!, chairs = null!;
@@ -24,9 +24,8 @@ public sealed class CorrectionPageTests : IAsyncLifetime
     /// <summary>Two to one, by spoken votes, and adjourned.</summary>
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
         body = await SittingBody.On(host);
-        clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
+        clerk = await host.Join($"{body.Group}-clerk", "Committee Clerk", null, Duty.Clerk);
         await body.OpenVote();
         foreach (var (seat, choice) in new[] { (body.Chair, Choice.No), (body.Ana, Choice.Yes), (body.Ben, Choice.Yes) })
             await body.Do(clerk, new MeetingCommand.EnterBallot(1, seat, choice, 1, Replaces: false));
@@ -35,11 +34,11 @@ public sealed class CorrectionPageTests : IAsyncLifetime
         (clerks, chairs) = (await host.Browser(clerk), await host.Browser(body.Chair));
     }
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         clerks.Dispose();
         chairs.Dispose();
-        await host.DisposeAsync();
+        return ValueTask.CompletedTask;
     }
 
     [Fact]

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>Extracts come in through the folder and the page, on the whole program.</summary>
-public sealed class ImportsPageTests : IAsyncLifetime
+public sealed class ImportsPageTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
     private readonly ExtractFolder extract = new();
     private WholeHost host = null!;
@@ -21,18 +21,19 @@ public sealed class ImportsPageTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
-        admin = await host.Browser(await host.Join("admin", "Administrator", null, Duty.Admin));
+        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.Start() : shared.Host;
+        admin = await host.Browser(await host.Join(new OwnIds()["admin"], "Administrator", null, Duty.Admin));
     }
 
     public async ValueTask DisposeAsync()
     {
         admin.Dispose();
         extract.Dispose();
-        await host.DisposeAsync();
+        if (host != shared.Host)
+            await host.DisposeAsync();
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_admin_uploads_an_extract_and_the_page_says_what_came_of_it()
     {
         using var sent = await Upload(admin, await File.ReadAllBytesAsync(extract.WithTexts().Zip(), Xunit.TestContext.Current.CancellationToken));
@@ -57,7 +58,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
             await Page(staff), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task After_a_session_has_ended_the_admin_is_told_to_import_a_later_extract()
     {
         extract.InSession("20232024").With("BILL_TBL", text => text.Replace("\t2025-", "\t2023-", StringComparison.Ordinal));
@@ -68,7 +69,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
             Assert.Contains("Import a pubinfo_2023.zip from after November 30, 2024", await Page(admin, address), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_file_that_is_no_extract_is_refused_with_the_reason_and_put_aside()
     {
         Directory.CreateDirectory(Inbox);
@@ -84,7 +85,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
         Assert.Empty(Directory.GetFiles(Inbox));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Uploads_at_the_same_time_don_t_disturb_each_other()
     {
         await Page(admin);   // the browser has the cookie that the forms' tokens belong to
@@ -107,7 +108,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
         Assert.All([plain, missing, empty], sent => Assert.Equal("/admin/imports?problem=NoFile", sent.LeadsTo()));
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_upload_that_cannot_be_written_is_refused()
     {
         host.Services.GetRequiredService<IOptions<ExtractOptions>>().Value.Folder = Path.Combine(extract.Zip(), "inbox");

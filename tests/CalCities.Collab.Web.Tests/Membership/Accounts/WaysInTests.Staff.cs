@@ -10,7 +10,7 @@ namespace CalCities.Collab.Accounts;
 /// <summary>How staff invite, suspend and reinstate people.</summary>
 public sealed partial class WaysInTests
 {
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_invitation_makes_an_account_signs_in_once_and_offers_a_passkey()
     {
         using var admin = await host.Browser(new MemberId("admin"));
@@ -38,9 +38,9 @@ public sealed partial class WaysInTests
     [Fact]
     public async Task Who_is_invited_by_an_address_that_another_had_before_comes_in_as_themselves()
     {
-        await Account(MemberId.OfEmail("mayor@arcata.example").Value, "former@arcata.example", "Council Member", "Arcata");
+        await Account(MemberId.OfEmail("office@arcata.example").Value, "former@arcata.example", "Council Member", "Arcata");
         using var admin = await host.Browser(new MemberId("admin"));
-        using var invited = await admin.Post("/admin/accounts/question", "InviteInput", ("email", "mayor@arcata.example"),
+        using var invited = await admin.Post("/admin/accounts/question", "InviteInput", ("email", "office@arcata.example"),
             ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
 
         using var browser = await host.Browser(null);
@@ -49,7 +49,7 @@ public sealed partial class WaysInTests
         Assert.Contains("Mayor, Arcata", await Page(browser, "/me"), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task An_invitation_that_could_not_be_delivered_is_shown_with_the_reason_and_sent_again()
     {
         mail.Refuses = address => address == "gone@davis.example" ? "550 No such mailbox" : null;
@@ -64,12 +64,12 @@ public sealed partial class WaysInTests
         Assert.Equal("gone@davis.example", (await mail.Next(Cancel)).To);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Who_looks_after_mail_that_failed_does_not_read_what_it_was_about()
     {
         mail.Refuses = _ => "550 No such mailbox";
         var outbox = host.Services.GetRequiredService<IOutbox>();
-        await outbox.Send(new(new("m-clerk"), "inbox-mention", Email, "Mayor, Davis, mentioned you in “Xylophone”", "Look.",
+        await outbox.Send(new(new(CityClerk), "inbox-mention", Email, "Mayor, Davis, mentioned you in “Xylophone”", "Look.",
             DateTimeOffset.MaxValue));
         await Until(async () => (await outbox.Failed(cancel: Cancel)).Length == 1);
 
@@ -82,7 +82,7 @@ public sealed partial class WaysInTests
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Those_whom_a_roster_brought_are_invited_with_one_press_and_each_once()
     {
         await Account("m-one", "one@davis.example", "Mayor", "Davis");
@@ -119,7 +119,7 @@ public sealed partial class WaysInTests
             ("name", "Somebody"), ("office", "Mayor"), ("duty", "None"));
         Assert.Equal([MemberRefusals.AlreadyJoined.Sentence], await renamed.Errors());
 
-        using var clerk = await host.Browser(new MemberId("m-clerk"));
+        using var clerk = await host.Browser(new MemberId(CityClerk));
         using var outside = await clerk.Post("/admin/accounts/question", "InviteInput", ("email", "new@league.example"),
             ("office", "Mayor"), ("duty", "None"));
         Assert.Equal(HttpStatusCode.Forbidden, outside.StatusCode);
@@ -130,17 +130,17 @@ public sealed partial class WaysInTests
     public async Task Suspending_someone_ends_their_sessions_and_they_come_in_again_only_when_reinstated()
     {
         using var admin = await host.Browser(new MemberId("admin"));
-        using var theirs = await host.Browser(new MemberId("m-clerk"));
+        using var theirs = await host.Browser(new MemberId(CityClerk));
         Assert.Contains("City Clerk, Davis", await Page(theirs, "/me"), StringComparison.Ordinal);
 
-        using var why = await admin.Post("/admin/accounts", "SuspendInput", ("member", "m-clerk"), ("reason", ""));
+        using var why = await admin.Post("/admin/accounts", "SuspendInput", ("member", CityClerk), ("reason", ""));
         Assert.Equal([$"reason: {MemberRefusals.ReasonMissing.Sentence}"], await why.Errors());
-        using var suspended = await admin.Post("/admin/accounts", "SuspendInput", ("member", "m-clerk"), ("reason", "Left the city"));
+        using var suspended = await admin.Post("/admin/accounts", "SuspendInput", ("member", CityClerk), ("reason", "Left the city"));
         Assert.Contains("is suspended", await Page(admin, suspended.LeadsTo()!), StringComparison.Ordinal);
         using var gone = await theirs.Open("/me");
         Assert.Equal("/signin", gone.Headers.Location?.AbsolutePath);
 
-        using var reinstated = await admin.Post("/admin/accounts", "AccountInput", ("do", "Reinstate"), ("member", "m-clerk"));
+        using var reinstated = await admin.Post("/admin/accounts", "AccountInput", ("do", "Reinstate"), ("member", CityClerk));
         Assert.Contains("can sign in again", await Page(admin, reinstated.LeadsTo()!), StringComparison.Ordinal);
         using var asked = await theirs.Submit("/signin", "/signin/mail", ("email", Email));
         Assert.Equal(Email, (await mail.Next(Cancel)).To);

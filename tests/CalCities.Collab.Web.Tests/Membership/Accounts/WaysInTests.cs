@@ -8,34 +8,30 @@ using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Accounts;
 
 /// <summary>Coming in as a person does, through the pages of the whole program and a mail server.</summary>
-public sealed partial class WaysInTests : IAsyncLifetime
+public sealed partial class WaysInTests(WaysInHost shared) : IClassFixture<WaysInHost>, IAsyncLifetime
 {
-    private const string Email = "clerk@davis.example";
-
-    private readonly MailServer mail = new();
+    private readonly WaysInHost hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
+    private readonly OwnIds ids = new();
+    private MailServer mail = null!;
     private WholeHost host = null!;
 
+    private string CityClerk => ids["m-clerk"];
+    private string Email => $"{ids["clerk"]}@davis.example";
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        // Tries come back with time, which on a slow machine would pass between two guesses.
-        host = await WholeHost.StartWith(services => services.AddSingleton(new SignInLimits(new FakeTimeProvider())),
-            [.. mail.Settings.Select(setting => $"--{setting.Key}={setting.Value}")]);
-        await Account("admin", "admin@league.example", "Hub administrator", null, Duty.Admin);
-        await Account("m-clerk", Email, "City Clerk", "Davis", Duty.CityClerk);
+        if (OwnHubAttribute.IsOnThisTest)
+            await hub.InitializeAsync();
+        (host, mail) = (hub.Host, hub.Mail);
+        await Account(CityClerk, Email, "City Clerk", "Davis", Duty.CityClerk);
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await host.DisposeAsync();
-        await mail.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => OwnHubAttribute.IsOnThisTest ? hub.DisposeAsync() : ValueTask.CompletedTask;
 
     [Fact]
     public async Task A_mailed_link_signs_in_once_by_its_button_and_opening_it_uses_nothing_up()
@@ -56,7 +52,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         using var again = await other.Submit("/signin", "/signin/link", ("token", Token(link)));
         Assert.Equal("/signin?problem=LinkUsed", again.Headers.Location?.OriginalString);
         Assert.Contains("This link has been used", await Page(other, "/signin?problem=LinkUsed"), StringComparison.Ordinal);
-        Assert.Contains("This link isn’t valid", await Page(other, "/signin/link/m-clerk.guess"), StringComparison.Ordinal);
+        Assert.Contains("This link isn’t valid", await Page(other, $"/signin/link/{CityClerk}.guess"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,7 +73,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         Assert.Equal("/signin/code?problem=WrongCode", twice.Headers.Location?.OriginalString);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Known_and_unknown_addresses_are_answered_alike_and_no_mail_goes_to_a_stranger_or_to_someone_suspended()
     {
         await host.Do(await Account("m-left", "left@davis.example", "Mayor", "Davis"), new MemberCommand.Suspend("Left the council"));
@@ -111,7 +107,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Sixty_officials_behind_one_address_all_sign_in_and_one_who_guesses_is_stopped()
     {
         for (var i = 0; i < 60; i++)
@@ -159,28 +155,28 @@ public sealed partial class WaysInTests : IAsyncLifetime
     [Fact]
     public async Task What_was_sent_or_handed_to_someone_lets_them_in_no_more_once_they_are_suspended()
     {
-        await Account("clerk", "clerk@league.example", "Committee Clerk", null, Duty.Clerk);
+        var committeeClerk = await Account("committee-clerk", "committee-clerk@league.example", "Committee Clerk", null, Duty.Clerk);
         using var admin = await host.Browser(new MemberId("admin"));
         using var browser = await host.Browser(null);
-        using var clerk = await host.Browser(new MemberId("clerk"));
-        using var invited = await admin.Post("/admin/accounts", "AccountInput", ("do", "Invite"), ("member", "m-clerk"));
+        using var clerk = await host.Browser(committeeClerk);
+        using var invited = await admin.Post("/admin/accounts", "AccountInput", ("do", "Invite"), ("member", CityClerk));
         var invitation = (await mail.Next(Cancel)).Link("/invitation/").PathAndQuery;
         using var asked = await browser.Submit("/signin", "/signin/mail", ("email", Email));
         var link = (await mail.Next(Cancel)).Link("/signin/link/").PathAndQuery;
         using var again = await browser.Submit("/signin", "/signin/mail", ("email", Email));
         var code = CodeIn((await mail.Next(Cancel)).Text);
-        using var handed = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
+        using var handed = await clerk.Post("/codes?q=davis", "CodeInput", ("member", CityClerk));
         var clerks = CodeIn(await handed.Text());
 
-        await host.Do(new MemberId("m-clerk"), new MemberCommand.Suspend("Left the city"));
+        await host.Do(new MemberId(CityClerk), new MemberCommand.Suspend("Left the city"));
 
         using var pressed = await Press(browser, link, "/signin/link");
         using var welcomed = await Press(browser, invitation, "/invitation");
         using var typed = await browser.Submit("/signin/code", "/signin/code", ("email", Email), ("code", code));
         using var byClerk = await browser.Submit("/signin/code", "/signin/code", ("email", Email), ("code", clerks));
         Assert.All(new[] { pressed, welcomed, typed, byClerk }, answer => Assert.Equal("/signin?problem=NoStanding", answer.Headers.Location?.OriginalString));
-        Assert.Empty(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
-        using var more = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
+        Assert.Empty(await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions());
+        using var more = await clerk.Post("/codes?q=davis", "CodeInput", ("member", CityClerk));
         Assert.Contains(AccountRefusals.NobodyThere.Sentence, WebUtility.HtmlDecode(await more.Text()), StringComparison.Ordinal);
     }
 
@@ -190,30 +186,31 @@ public sealed partial class WaysInTests : IAsyncLifetime
         var before = TestClock.Now;
         await Account("clerk", "clerk@league.example", "Committee Clerk", null, Duty.Clerk);
         using var clerk = await host.Browser(new MemberId("clerk"));
-        using var given = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
+        using var given = await clerk.Post("/codes?q=davis", "CodeInput", ("member", CityClerk));
         var code = CodeIn(await given.Text());
 
         using var browser = await host.Browser(null);
         using var typed = await browser.Submit("/signin/code", "/signin/code", ("email", Email), ("code", code));
         Assert.Equal("/", typed.Headers.Location?.OriginalString);
         Assert.Contains("code from the clerk", await Page(browser, "/me"), StringComparison.Ordinal);
-        var session = Assert.Single(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
+        var session = Assert.Single(await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions());
         Assert.InRange(session.Until!.Value, before.AddHours(12), TestClock.Now.AddHours(12));
-        Assert.Contains(await host.Services.GetRequiredService<AuditQueries>().Before(null), entry => (entry.Actor, entry.Action, entry.Detail) == ("clerk", "code handed over", "m-clerk"));
+        Assert.Contains(await host.Services.GetRequiredService<AuditQueries>().Before(null),
+            entry => (entry.Actor, entry.Action, entry.Detail) == ("clerk", "code handed over", CityClerk));
 
-        using var outsider = await host.Browser(new MemberId("m-clerk"));
+        using var outsider = await host.Browser(new MemberId(CityClerk));
         Assert.Contains("Only clerks can give out codes", await Page(outsider, "/codes?q=davis"), StringComparison.Ordinal);
         using var forced = await outsider.Post("/codes", "CodeInput", ("member", "admin"));
         Assert.DoesNotContain("class=\"code\"", await forced.Text(), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Who_came_in_by_a_clerks_code_makes_nothing_that_would_let_in_or_read_after_it()
     {
-        var issued = (await host.Grains.GetGrain<IEntryGrain>("m-clerk").Issue(EntryKind.ClerkCode, "clerk"))!;
+        var issued = (await host.Grains.GetGrain<IEntryGrain>(CityClerk).Issue(EntryKind.ClerkCode, "clerk"))!;
         using var lent = await host.Browser(null);
         using var typed = await lent.Submit("/signin/code", "/signin/code", ("email", Email), ("code", issued.Code));
-        using var own = await host.Browser(new MemberId("m-clerk"));
+        using var own = await host.Browser(new MemberId(CityClerk));
         (string, string)[] token = [("_handler", "TokenInput"), ("name", "Agenda screen"), ("scope", "write"),
             ("ends", $"{California.Day(TestClock.Now).AddDays(30):yyyy-MM-dd}")];
         var sentence = SignInRefusals.OnlyForNow.Sentence;
@@ -224,7 +221,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         Assert.Contains(sentence, WebUtility.HtmlDecode(await refused.Text()), StringComparison.Ordinal);
         using var newLinks = await lent.Post("/me/feeds", "NewLinksInput");
         Assert.Equal((HttpStatusCode.OK, null), (newLinks.StatusCode, newLinks.LeadsTo()));
-        Assert.Empty(await host.Grains.GetGrain<ITokenGrain>("m-clerk").Tokens());
+        Assert.Empty(await host.Grains.GetGrain<ITokenGrain>(CityClerk).Tokens());
         foreach (var (page, offers) in new[] { ("/me", "Create a passkey"), ("/me/feeds", "/feeds/") })
         {
             var (shown, ownPage) = (await Page(lent, page), await Page(own, page));
@@ -235,17 +232,17 @@ public sealed partial class WaysInTests : IAsyncLifetime
         await host.Do(new GroupId("eq"), new GroupCommand.Found("eq", GroupKind.PolicyCommittee, ""));
         await Account("eq-member", "eq@city.example", "Mayor", "Woodland");
         await host.Do(new GroupId("eq"), new GroupCommand.FillSeat(new MemberId("eq-member"), Role.Member));
-        await host.Do(new GroupId("eq"), new GroupCommand.FillSeat(new MemberId("m-clerk"), Role.Clerk));
+        await host.Do(new GroupId("eq"), new GroupCommand.FillSeat(new MemberId(CityClerk), Role.Clerk));
         await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
         using var handed = await lent.Post("/codes?q=woodland", "CodeInput", ("member", "eq-member"));
         Assert.Contains(sentence, WebUtility.HtmlDecode(await handed.Text()), StringComparison.Ordinal);
 
         using var made = await own.Submit("/me/tokens", "/me/tokens", token);
-        Assert.Single(await host.Grains.GetGrain<ITokenGrain>("m-clerk").Tokens());
+        Assert.Single(await host.Grains.GetGrain<ITokenGrain>(CityClerk).Tokens());
     }
 
     /// <summary>A code lets in as someone with all that they may: a clerk who could have one for anyone would be anyone.</summary>
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_groups_clerk_hands_codes_to_its_own_members_and_nobody_gets_one_for_those_who_run_the_hub()
     {
         GroupId eq = new("eq"), rt = new("rt");
@@ -259,10 +256,10 @@ public sealed partial class WaysInTests : IAsyncLifetime
         foreach (var (group, member, role) in new[] { (eq, "eq-member", Role.Member), (rt, "rt-member", Role.Member), (eq, "eq-clerk", Role.Clerk), (eq, "staff", Role.Member) })
             await host.Do(group, new GroupCommand.FillSeat(new MemberId(member), role));
         await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
-        string[] everyone = ["admin", "clerk", "staff", "eq-member", "rt-member", "m-clerk"];
+        string[] everyone = ["admin", "clerk", "staff", "eq-member", "rt-member", CityClerk];
 
         Assert.Equal(["eq-member"], await GetsFrom("eq-clerk"));
-        Assert.Equal(["eq-member", "rt-member", "m-clerk"], await GetsFrom("clerk"));
+        Assert.Equal(["eq-member", "rt-member", CityClerk], await GetsFrom("clerk"));
 
         async Task<IEnumerable<string>> GetsFrom(string slug)
         {
@@ -286,38 +283,34 @@ public sealed partial class WaysInTests : IAsyncLifetime
     [Fact]
     public async Task Sessions_are_listed_without_their_passes_and_ended_one_by_one_or_all()
     {
-        using var here = await host.Browser(new MemberId("m-clerk"));
-        using var phone = await host.Browser(new MemberId("m-clerk"));
-        using var tablet = await host.Browser(new MemberId("m-clerk"));
-        var sessions = await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions();
+        using var here = await host.Browser(new MemberId(CityClerk));
+        using var phone = await host.Browser(new MemberId(CityClerk));
+        using var tablet = await host.Browser(new MemberId(CityClerk));
+        var sessions = await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions();
         var page = await Page(here, "/me");
         Assert.All(sessions, session => Assert.DoesNotContain(session.Pass, page, StringComparison.Ordinal));
         Assert.Equal(2, page.Split("aria-label=\"End the session").Length - 1);
 
         using var strangers = await (await host.Browser(new MemberId("admin"))).Post("/me", "EndSessionInput",
             ("session", sessions[0].Handle));
-        Assert.Equal(3, (await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions()).Length);
+        Assert.Equal(3, (await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions()).Length);
         var other = sessions.First(session => page.Contains($"value=\"{session.Handle}\"", StringComparison.Ordinal) && !page.Contains("nothing", StringComparison.Ordinal) && session != sessions.MinBy(one => one.Began));
         using var ended = await here.Post("/me", "EndSessionInput", ("session", other.Handle));
-        Assert.Equal(2, (await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions()).Length);
+        Assert.Equal(2, (await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions()).Length);
         using var others = await here.Post("/me", "EndOthersInput");
-        Assert.Single(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
+        Assert.Single(await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions());
         using var gone = await tablet.Open("/me");
         Assert.Equal("/signin", gone.Headers.Location?.AbsolutePath);
         Assert.Contains(gone.Headers.GetValues("Set-Cookie"), cookie => cookie.StartsWith("collab=;", StringComparison.Ordinal));
 
         using var everywhere = await here.Post("/me", "SignOutEverywhereInput");
-        Assert.Empty(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
+        Assert.Empty(await host.Grains.GetGrain<IAccessGrain>(CityClerk).Sessions());
         using var after = await here.Open("/me");
         Assert.Equal("/signin", after.Headers.Location?.AbsolutePath);
     }
 
-    private async Task<MemberId> Account(string slug, string email, string office, string? city, Duty duty = Duty.None)
-    {
-        var member = await host.Join(slug, office, city, duty);
-        await host.Services.GetRequiredService<IAccountBook>().Keep([(member, email)], Cancel);
-        return member;
-    }
+    private Task<MemberId> Account(string slug, string email, string office, string? city, Duty duty = Duty.None) =>
+        hub.Account(slug, email, office, city, duty);
 
     private static async Task<string> Page(HttpClient browser, string path)
     {

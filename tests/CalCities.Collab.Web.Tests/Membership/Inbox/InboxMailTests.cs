@@ -17,49 +17,48 @@ using MimeKit;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>Mails of the inbox through the whole program: from a post to the file that another program sends, and out of them again by one press.</summary>
-public sealed class InboxMailTests : IAsyncLifetime
+public sealed class InboxMailTests(InboxMailTests.PickupHost shared) : IClassFixture<InboxMailTests.PickupHost>, IAsyncLifetime
 {
-    private static readonly ThreadId Rates = new("rates");
-    private readonly DirectoryInfo pickup = Directory.CreateTempSubdirectory("collab-pickup-");
+    private readonly PickupHost hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
+    private readonly OwnIds own = new();
+    private DirectoryInfo pickup = null!;
     private WholeHost host = null!;
     private MemberId davis, arcata;
     private int sent;
 
+    private GroupId Eq => new(own["eq"]);
+    private ThreadId Rates => new(own["rates"]);
+    private string Address => $"{own["mayor"]}@arcata.example";
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start(
-            $"--Mail:PickupFolder={pickup.FullName}", "--Mail:From=CalCities Collab <hub@league.example>",
-            "--AllowedHosts=127.0.0.1;hub.example", "--Mail:MentionWaitSeconds=0");
-        var eq = new GroupId("eq");
-        await host.Do(eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, ""));
-        davis = await host.Join("davis", "Mayor", "Davis", Duty.None, (eq, Role.Chair));
-        arcata = await host.Join("arcata", "Mayor", "Arcata", Duty.None, (eq, Role.Member));
+        if (OwnHubAttribute.IsOnThisTest)
+            await hub.InitializeAsync();
+        (host, pickup) = (hub.Host, hub.Pickup);
+        await host.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, ""));
+        davis = await host.Join(own["davis"], "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
+        arcata = await host.Join(own["arcata"], "Mayor", "Arcata", Duty.None, (Eq, Role.Member));
         while ((await host.Grains.GetGrain<IMemberGrain>(arcata.Value).Tell()).Fact is not MemberFact { Standing.Seats.IsEmpty: false }
             || (await host.Grains.GetGrain<IMemberGrain>(davis.Value).Tell()).Fact is not MemberFact { Standing.Seats.IsEmpty: false })
             await host.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
-        await host.Services.GetRequiredService<IAccountBook>().Keep([(arcata, "mayor@arcata.example")], Cancel);
+        await host.Services.GetRequiredService<IAccountBook>().Keep([(arcata, Address)], Cancel);
         await host.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(arcata, TestClock.Now);
         await host.Grains.GetGrain<IInboxGrain>(arcata.Value).Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 });
-        await Do(new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
+        await Do(new ThreadCommand.Open(Eq, null, "Rates", Readers.GroupOnly));
         await QueueDue();
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await host.DisposeAsync();
-        pickup.Delete(recursive: true);
-    }
+    public ValueTask DisposeAsync() => OwnHubAttribute.IsOnThisTest ? hub.DisposeAsync() : ValueTask.CompletedTask;
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_mention_becomes_a_mail_whose_links_lead_to_the_post_and_out_of_such_mails()
     {
         var mail = await Mentioned("one");
 
-        Assert.Equal(("[Environmental Quality] Rates", "mayor@arcata.example"),
+        Assert.Equal(("[Environmental Quality] Rates", Address),
             (mail.Subject, mail.To.Mailboxes.Single().Address));
-        Assert.Contains("\nhttps://hub.example/go?to=/threads/rates%23post-one\n",
+        Assert.Contains($"\nhttps://hub.example/go?to=/threads/{Rates}%23post-one\n",
             mail.TextBody!.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Ask @Mayor, Arcata (one)", mail.TextBody, StringComparison.Ordinal);
         var stop = StopOf(mail);
@@ -104,7 +103,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         await host.Do(arcata, new MemberCommand.Reinstate());
         Assert.NotNull(await Written());
 
-        await host.Do(new GroupId("eq"), new GroupCommand.VacateSeat(arcata));
+        await host.Do(Eq, new GroupCommand.VacateSeat(arcata));
         while ((await host.Grains.GetGrain<IMemberGrain>(arcata.Value).Tell()).Fact is not MemberFact { Standing.Seats.IsEmpty: true })
             await host.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
         Assert.Null(await Written());
@@ -113,7 +112,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         Task<WrittenMail?> Written() => Writer<DigestMailWriter>().Write(digest);
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task A_notice_and_a_digest_that_an_earlier_release_queued_are_written_and_sent()
     {
         // Read notices are not queued again, so only the rows below become emails.
@@ -123,29 +122,32 @@ public sealed class InboxMailTests : IAsyncLifetime
         var rows = (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows;
         var (one, two) = (FormattableString.Invariant($"{rows[1].Position}/0"), FormattableString.Invariant($"{rows[0].Position}/0"));
 
-        await host.QueueLegacy("arcata", "inbox-mentions", "mayor@arcata.example", "", two);
+        await host.QueueLegacy(arcata.Value, "inbox-mentions", Address, "", two);
         var file = await Written();
         using var notice = await MimeMessage.LoadAsync(file.FullName, Cancel);
         file.Delete();
-        await host.QueueLegacy("arcata", "digest", "mayor@arcata.example", "", $"{one} {two}");
+        await host.QueueLegacy(arcata.Value, "digest", Address, "", $"{one} {two}");
         using var digest = await MimeMessage.LoadAsync((await Written()).FullName, Cancel);
 
         Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions, announcements and bills assigned to you”", notice.TextBody);
         Assert.Matches(@"(?s)\(two\).*\(one\).*This is your daily digest", digest.TextBody);
     }
 
-    [Theory]
-    [InlineData("nonsense")]
-    [InlineData("CfDJ8AAAAAAAAAAAAAAAAAAAAAA")]
-    public async Task A_link_that_the_hub_never_wrote_stops_nothing_and_tells_nothing(string token)
+    [Fact]
+    public async Task A_link_that_the_hub_never_wrote_stops_nothing_and_tells_nothing()
     {
         using var anyone = await host.Browser(null);
-        using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
-        Assert.Equal(HttpStatusCode.NotFound, (await anyone.PostAsync(new Uri($"/inbox/stop/{token}", UriKind.Relative), press, Cancel)).StatusCode);
-        Assert.Contains("This link doesn’t work", await (await anyone.Open($"/inbox/stopping/{token}")).Text(), StringComparison.Ordinal);
+        foreach (var token in new[] { "nonsense", "CfDJ8AAAAAAAAAAAAAAAAAAAAAA" })
+        {
+            using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
+            using var answer = await anyone.PostAsync(new Uri($"/inbox/stop/{token}", UriKind.Relative), press, Cancel);
+            Assert.Equal((token, HttpStatusCode.NotFound), (token, answer.StatusCode));
+            var page = await (await anyone.Open($"/inbox/stopping/{token}")).Text();
+            Assert.True(page.Contains("This link doesn’t work", StringComparison.Ordinal), token);
+        }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_mail_about_a_mention_waits_and_is_never_written_once_the_name_is_edited_out()
     {
         var settings = host.Services.GetRequiredService<IOptions<MailSettings>>().Value;
@@ -249,4 +251,22 @@ public sealed class InboxMailTests : IAsyncLifetime
     }
 
     private Task QueueDue() => host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
+
+    /// <summary>A test that reads the folder needs a host of its own.</summary>
+    public sealed class PickupHost : IAsyncLifetime
+    {
+        public DirectoryInfo Pickup { get; } = Directory.CreateTempSubdirectory("collab-pickup-");
+
+        public WholeHost Host { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Host = await WholeHost.Start(
+            $"--Mail:PickupFolder={Pickup.FullName}", "--Mail:From=CalCities Collab <hub@league.example>",
+            "--AllowedHosts=127.0.0.1;hub.example", "--Mail:MentionWaitSeconds=0");
+
+        public async ValueTask DisposeAsync()
+        {
+            await Host.DisposeAsync();
+            Pickup.Delete(recursive: true);
+        }
+    }
 }

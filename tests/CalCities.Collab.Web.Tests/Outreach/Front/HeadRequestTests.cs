@@ -2,7 +2,8 @@ using System.Net;
 
 namespace CalCities.Collab.Front;
 
-public sealed class HeadRequestTests(SmallLeague league) : IClassFixture<SmallLeague>
+[Collection(nameof(UnchangedLeague))]
+public sealed class HeadRequestTests(SmallLeague league)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

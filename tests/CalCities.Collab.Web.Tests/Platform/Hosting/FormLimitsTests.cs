@@ -8,7 +8,8 @@ using CalCities.Collab.Shell;
 namespace CalCities.Collab.Hosting;
 
 /// <summary>Too much in a form, from a browser without scripts.</summary>
-public sealed class FormLimitsTests(SmallLeague league) : IClassFixture<SmallLeague>
+[Collection(nameof(UnchangedLeague))]
+public sealed class FormLimitsTests(SmallLeague league)
 {
     private const int Megabyte = 1024 * 1024;
 

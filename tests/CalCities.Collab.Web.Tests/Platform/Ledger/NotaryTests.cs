@@ -12,29 +12,32 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Ledger;
 
 /// <summary>The ledger of a whole host, as members and the public meet it.</summary>
-public sealed class NotaryTests : IAsyncLifetime
+public sealed class NotaryTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
     private readonly LaterClock clock = new() { Later = TimeSpan.FromDays(-1) };
     private readonly string folder = Directory.CreateTempSubdirectory("collab-ledger-").FullName;
     private WholeHost host = null!;
     private SittingBody body = null!;
     private MemberId clerk;
+    private int earlierRows;
     private HttpClient member = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.StartWith(services => services.AddSingleton<TimeProvider>(clock));
+        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.StartWith(all => all.AddSingleton<TimeProvider>(clock)) : shared.Host;
+        earlierRows = (await Ledger()).Rows.Count;
         body = await SittingBody.On(host, TallyPolicy.AfterClose);
-        clerk = await host.Join("clerk", "Clerk", null, Duty.Clerk);
+        clerk = await host.Join($"{body.Group}-clerk", "Clerk", null, Duty.Clerk);
         member = await host.Browser(body.Guest);
     }
 
     public async ValueTask DisposeAsync()
     {
         member.Dispose();
-        await host.DisposeAsync();
+        if (host != shared.Host)
+            await host.DisposeAsync();
         Directory.Delete(folder, recursive: true);
     }
 
@@ -128,7 +131,7 @@ public sealed class NotaryTests : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task Each_day_gets_one_seal_and_notaries_that_race_enter_a_result_once()
     {
         await CloseVote();
@@ -157,8 +160,8 @@ public sealed class NotaryTests : IAsyncLifetime
 
     private Task<LedgerView> Ledger() => host.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
 
-    /// <summary>Without the seals, of which a test that runs over midnight sees one more.</summary>
-    private async Task<List<LedgerRow>> Results() => [.. (await Ledger()).Rows.Where(row => row.Kind != EntryKind.Seal)];
+    /// <summary>This test's entries, without the seals, of which a test that runs over midnight sees one more.</summary>
+    private async Task<List<LedgerRow>> Results() => [.. (await Ledger()).Rows.Skip(earlierRows).Where(row => row.Kind != EntryKind.Seal)];
 
     private Task<string> ReceiptOf(LedgerRow row) => Read($"/ledger/entries/{row.Number}/receipt.tlog-proof");
 

@@ -10,14 +10,18 @@ using Microsoft.Extensions.Time.Testing;
 namespace CalCities.Collab.Live;
 
 /// <summary>The followed topics on real hosts: silo, door, log, indexes.</summary>
-public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<PostgresFixture>
+public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHost shared)
+    : IClassFixture<PostgresFixture>, IClassFixture<RealHostTests.LiveHost>
 {
-    private static readonly ThreadId Wildfire = new("wildfire");
+    private readonly OwnIds own = new();
+
+    private GroupId Eq => new(own["eq"]);
+    private ThreadId Wildfire => new(own["wildfire"]);
 
     [Fact]
     public async Task A_page_shows_its_own_post_with_the_answer_and_another_page_shows_it_with_the_notice()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
@@ -34,7 +38,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task A_grain_that_moves_is_followed_again()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var hers = await Watch(live, vice);
@@ -48,12 +52,13 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task A_seat_that_is_vacated_takes_the_private_thread_from_the_page()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         await using var hers = await Watch(Live(hub), vice);
         Assert.Equal("Wildfire", hers.View?.Head?.Title);
 
-        Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(new Actor.Program("test"), new GroupId("eq"), new("vacate"), new GroupCommand.VacateSeat(vice), Cancel));
+        var vacate = new GroupCommand.VacateSeat(vice);
+        Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(new Actor.Program("test"), Eq, new("vacate"), vacate, Cancel));
 
         await Until(() => hers.View is null);
         Assert.Equal((0, LiveState.Live), (hers.Version, hers.State));
@@ -63,11 +68,11 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task A_list_holds_the_pages_own_post_within_two_seconds()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, _) = await Committee(hub);
         var queries = hub.Services.GetRequiredService<ThreadQueries>();
         await using var list = await Live(hub).WatchIndex(
-            ThreadQueries.TopicOf(new GroupId("eq")), "of a group", cancel => queries.Of(new GroupId("eq"), cancel), ThreadList.For, chair, Take, Cancel);
+            ThreadQueries.TopicOf(Eq), "of a group", cancel => queries.Of(Eq, cancel), ThreadList.For, chair, Take, Cancel);
         Assert.Equal(0, list.Result!.Rows.Single().Posts);
 
         var recorded = await Post(hub, chair, "p1");
@@ -81,7 +86,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task What_nobody_watches_is_let_go_and_what_is_watched_again_follows_anew()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var clock = new FakeTimeProvider();
         var live = new LiveTopics(new ClusterSource(hub.Grains), clock, NullLogger<LiveTopics>.Instance);
@@ -104,7 +109,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task Who_is_here_shows_to_the_others()
     {
-        await using var hub = await Start();
+        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
@@ -128,7 +133,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
         await using var there = await Watch(Live(second), vice);
         var queries = second.Services.GetRequiredService<ThreadQueries>();
         await using var list = await Live(second).WatchIndex(
-            ThreadQueries.TopicOf(new GroupId("eq")), "of a group", cancel => queries.Of(new GroupId("eq"), cancel), ThreadList.For, vice, Take, Cancel);
+            ThreadQueries.TopicOf(Eq), "of a group", cancel => queries.Of(Eq, cancel), ThreadList.For, vice, Take, Cancel);
 
         await Post(first, chair, "p2");
         var read = await Live(second).Read(Wildfire, there.Viewer, Cancel);
@@ -153,21 +158,21 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
 
     private static LiveTopics Live(TestHub hub) => hub.Services.GetRequiredService<LiveTopics>();
 
-    private static Task<Watch<ThreadView>> Watch(LiveTopics live, MemberId member) =>
+    private Task<Watch<ThreadView>> Watch(LiveTopics live, MemberId member) =>
         live.Watch(Wildfire, member, Take, cancel: Cancel);
 
     /// <summary>A committee with a chair, a vice chair and a thread of its own.</summary>
-    private static async Task<(MemberId Chair, MemberId Vice)> Committee(TestHub hub)
+    private async Task<(MemberId Chair, MemberId Vice)> Committee(TestHub hub)
     {
-        var eq = await hub.Found("eq", "Environmental Quality");
-        var chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair));
-        var vice = await hub.Join("eq-vice-chair", "Council Member", "Chico", Duty.None, (eq, Role.ViceChair));
+        var eq = await hub.Found(Eq.Value, "Environmental Quality");
+        var chair = await hub.Join(own["eq-chair"], "Mayor", "Davis", Duty.None, (eq, Role.Chair));
+        var vice = await hub.Join(own["eq-vice-chair"], "Council Member", "Chico", Duty.None, (eq, Role.ViceChair));
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(chair, Wildfire, new("open"), new ThreadCommand.Open(eq, null, "Wildfire", Readers.GroupOnly), Cancel));
         await hub.CaughtUp();
         return (chair, vice);
     }
 
-    private static async Task<Outcome.Recorded> Post(TestHub hub, MemberId by, string id) => Assert.IsType<Outcome.Recorded>(
+    private async Task<Outcome.Recorded> Post(TestHub hub, MemberId by, string id) => Assert.IsType<Outcome.Recorded>(
         await hub.Door.Execute(by, Wildfire, new($"post-{id}"), new ThreadCommand.Post(new PostId(id), null, null, Stance.None, id, []), Cancel));
 
     private static Task Take(Action step)
@@ -177,4 +182,13 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     private static Task Until(Func<bool> reached) => MemoryLog.Until(reached);
+
+    public sealed class LiveHost : IAsyncLifetime
+    {
+        public TestHub Hub { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Hub = await Start();
+
+        public ValueTask DisposeAsync() => Hub.DisposeAsync();
+    }
 }

@@ -6,7 +6,8 @@ using CalCities.Collab.Front;
 namespace CalCities.Collab.Shell;
 
 /// <summary>What every form of a static page does, shown with the one that posts a filing.</summary>
-public sealed class PostFormTests(SmallLeague league) : IClassFixture<SmallLeague>
+[Collection(nameof(UnchangedLeague))]
+public sealed class PostFormTests(SmallLeague league)
 {
     private const string PostFiling = "Post the filing";
 

@@ -83,42 +83,52 @@ public sealed class ApiRightsTests : IAsyncLifetime
             Commands.Select(one => $"POST /api/v1/{one.Path}/{{id}}/commands").Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
     }
 
-    [Theory]
-    [InlineData(Readers.GroupOnly, true)]
-    [InlineData(Readers.AllMembers, true)]
-    [InlineData(Readers.GroupOnly, false)]
-    public async Task A_token_does_what_the_table_lets_its_owner_do_by_a_program(Readers readers, bool mayWrite)
+    [Fact]
+    public async Task A_token_does_what_the_table_lets_its_owner_do_by_a_program()
+    {
+        await AssertWhatTokensDo("private", Readers.GroupOnly, mayWrite: true);
+        await AssertWhatTokensDo("open", Readers.AllMembers, mayWrite: true);
+        await AssertWhatTokensDo("read-only", Readers.GroupOnly, mayWrite: false);
+    }
+
+    [Fact]
+    public async Task A_token_sees_what_the_table_lets_its_owner_see()
+    {
+        await Advocacy.Arrange(host);
+
+        await AssertWhatTokensSee(mayWrite: true);
+        await AssertWhatTokensSee(mayWrite: false);
+    }
+
+    private async Task AssertWhatTokensDo(string round, Readers readers, bool mayWrite)
     {
         List<string> wrong = [];
         foreach (var (slug, kinds) in Owners)
         {
             using var program = await Program(slug, mayWrite);
-            var thread = $"of-{slug}";
+            var thread = $"{round}-of-{slug}";
             await Open(thread, readers);
             await Say("author", thread, new ThreadCommand.Propose(null, new(null, "", "Clear the brush")));
             await Say("second", thread, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Clear the brush in May"), ""));
             await Say("author", thread, new ThreadCommand.OpenPoll("When?", Voting.PollKind.OneChoice, ["May", "June"]));
             foreach (var (path, command) in Commands)
             {
-                var id = path switch { "threads" => command is ThreadCommand.Open ? $"new-{slug}" : thread, "bills" => SomeBills.Number.Id.Value, _ => "eq" };
+                var id = path switch { "threads" => command is ThreadCommand.Open ? $"new-{thread}" : thread,
+                    "bills" => SomeBills.Number.Id.Value, _ => "eq" };
                 var (status, body) = await program.Command($"/api/v1/{path}/{id}/commands", Guid.NewGuid().ToString("N"), command);
                 var isAllowed = status == HttpStatusCode.OK || (status == HttpStatusCode.Conflict && MayMisfit(command));
                 var came = isAllowed ? "done" : $"{(int)status} {body.Text("code")}";
                 var due = Due(command, kinds, readers, mayWrite);
                 if (came != due)
-                    wrong.Add($"{slug}, {Kinds.OfTheHub.NameOf(command)}: {came}, not {due}");
+                    wrong.Add($"{round}, {slug}, {Kinds.OfTheHub.NameOf(command)}: {came}, not {due}");
             }
         }
 
         Assert.Equal([], wrong);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_token_sees_what_the_table_lets_its_owner_see(bool mayWrite)
+    private async Task AssertWhatTokensSee(bool mayWrite)
     {
-        await Advocacy.Arrange(host);
         List<string> wrong = [];
         foreach (var (slug, kinds) in Owners)
         {
@@ -149,7 +159,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
                 }
         }
 
-        Assert.Equal([], wrong);
+        Assert.True(wrong.Count == 0, $"With a token that {(mayWrite ? "writes" : "only reads")}:\n{string.Join('\n', wrong)}");
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
