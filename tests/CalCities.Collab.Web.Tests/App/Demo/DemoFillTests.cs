@@ -43,7 +43,7 @@ public sealed class DemoFillTests : IDisposable
     }
 
     [Fact]
-    public async Task A_demonstration_is_full_when_its_host_has_started_and_a_second_start_adds_nothing()
+    public async Task A_demonstration_is_full_once_started_a_second_start_adds_nothing_and_a_fill_that_is_cut_off_ends_the_same()
     {
         long count;
         await using (var hub = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On))
@@ -81,12 +81,12 @@ public sealed class DemoFillTests : IDisposable
 
         await using var again = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On);
         Assert.Equal(count, await Count(again));
+        await AssertInterruptedFillEndsAs(again);
     }
 
-    [Fact]
-    public async Task A_fill_that_is_cut_off_again_and_again_ends_as_one_that_never_was()
+    /// <summary>Part of the test above, since a fill to compare with is costly.</summary>
+    private async Task AssertInterruptedFillEndsAs(TestHub whole)
     {
-        await using var whole = await TestHub.Start(Database("whole.db"), host => host.AddDemonstration(), On);
         await using var cut = await Unfilled(Database("cut.db"));
 
         foreach (var commands in (int[])[1, 150, 1_500, 3_500, 4_700, 5_000])
