@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 using static Microsoft.Playwright.Assertions;
@@ -45,11 +46,26 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(visitor.Page.GetByText("Everything else is made up.")).ToBeVisibleAsync();
         await visitor.Leave();
         Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
+        await StopsHavingPrintedOnlyItsStepsAndAddress(host);
 
         async Task Pause()
         {
             await Press(visitor, "Pause");
             await Expect(others).ToContainTextAsync("The other officials are paused.");
         }
+    }
+
+    private static async Task StopsHavingPrintedOnlyItsStepsAndAddress(HostProcess host)
+    {
+        Assert.Equal(0, await host.Stop());
+        Assert.Equal(
+            [
+                "Filling the demonstration, step 1 of 4: cities, groups and members",
+                "Filling the demonstration, step 2 of 4: bills",
+                "Filling the demonstration, step 3 of 4: five months of debates, meetings and letters",
+                "Filling the demonstration, step 4 of 4: upcoming events, and signatures on the results",
+                $"CalCities Collab is ready at http://127.0.0.1:{host.Address.Port}",
+            ], host.Output.Split('\n').Where(line => !Regex.IsMatch(line, @"^\S+Z warn: ")));
+        Assert.DoesNotMatch("ServerGC|XML encryptor|mapped explicitly", host.Output);
     }
 }

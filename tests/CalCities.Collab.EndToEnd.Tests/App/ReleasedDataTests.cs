@@ -164,11 +164,13 @@ public sealed class ReleasedDataTests
     [InlineData("75c6b092", "entry-57.tlog-proof", """{"entry":57,"size":64,"recounted":1,"agrees":true}""")]
     public async Task A_released_receipt_is_accepted_and_recounted(string release, string receipt, string result)
     {
-        var (code, output, errors) = await HostProcess.RunToEnd(
-            Repository.Released(release), "verify-proof", receipt, "--key", "ledger-key.txt");
+        await using StringWriter output = new(), errors = new();
 
-        Assert.Equal((0, ""), (code, errors));
-        Assert.EndsWith($"{result}\n", output, StringComparison.Ordinal);
+        var code = await LedgerCommands.VerifyProof(
+            Repository.Released($"{release}/{receipt}"), Repository.Released($"{release}/ledger-key.txt"), output, errors);
+
+        Assert.Equal((0, ""), (code, errors.ToString()));
+        Assert.EndsWith(result, output.ToString().TrimEnd(), StringComparison.Ordinal);
     }
 
     internal static DatabaseMaintenance Keeper(HubDatabase database) =>

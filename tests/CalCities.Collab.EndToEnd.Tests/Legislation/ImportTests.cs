@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Testing;
+using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab;
 
@@ -24,12 +25,11 @@ public sealed class ImportTests : IDisposable
         var (code, output, errors) = await HostProcess.RunToEnd(folder, "import", Extract);
         AssertClean(code, errors);
         Assert.Equal((4, 4, 0, 0, 0), Figures(output));
-        Assert.True(File.Exists(Path.Combine(folder, "data", "collab.db")));
+        var file = Path.Combine(folder, "data", "collab.db");
+        Assert.True(File.Exists(file));
 
-        (code, output, errors) = await HostProcess.RunToEnd(folder, "import", Extract);
-        AssertClean(code, errors);
-        Assert.Equal((4, 0, 0, 4, 0), Figures(output));
-        Assert.Contains("\"events\":0,", output, StringComparison.Ordinal);
+        var again = await ImportHere($"Data Source={file}", Extract);
+        Assert.Equal(((4, 0, 0, 4, 0), 0), (Figures(again), again.Events));
     }
 
     [Fact]
@@ -61,32 +61,13 @@ public sealed class ImportTests : IDisposable
                     .Select(line => line.Replace("9001", n.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal))), TestContext.Current.CancellationToken);
         }
 
-        // The database is made before, so that what grows is the import's.
-        Assert.Equal(0, (await HostProcess.RunToEnd(folder, "import", Extract)).Code);
-        using (var import = HostProcess.Program(folder, ["import", many]))
-        {
-            import.Start();
-            var log = new FileInfo(Path.Combine(folder, "data", "collab.db-wal"));
-            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(5));
-            while (!import.HasExited && (!log.Exists || log.Length < 500_000))
-            {
-                await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
-                log.Refresh();
-            }
+        await using var database = HubDatabase.OnSqlite();
+        await KillImport(database, many, onceFilled: "events where stream like 'bill/%'");
 
-            import.Kill();
-            await import.WaitForExitAsync(TestContext.Current.CancellationToken);
-        }
-
-        var (code, output, errors) = await HostProcess.RunToEnd(folder, "import", many);
-        AssertClean(code, errors);
-        var (_, fresh, _, before, _) = Figures(output);
-        Assert.Equal((bills, fresh, 0, bills - fresh, 0), Figures(output));
-        Assert.True(before > 0 && fresh > 0, $"It was killed too late or too early: {output}");
-        Assert.Contains($"\"events\":{fresh * eventsOfEach},", output, StringComparison.Ordinal);
-
-        (_, output, _) = await HostProcess.RunToEnd(folder, "import", many);
-        Assert.Equal((bills, 0, 0, bills, 0), Figures(output));
+        var rest = await ImportHere(database.ConnectionString, many);
+        Assert.Equal((bills, rest.New, 0, bills - rest.New, 0), Figures(rest));
+        Assert.True(rest is { Unchanged: > 0, New: > 0 }, $"It was killed too late or too early: {Figures(rest)}");
+        Assert.Equal(rest.New * eventsOfEach, rest.Events);
     }
 
     /// <summary>Killed while it keeps texts, and again while it tells bills; then whole, and compared with one that nobody disturbed.</summary>
@@ -109,41 +90,17 @@ public sealed class ImportTests : IDisposable
         await using var disturbed = await HubDatabase.On(kind);
         await using var calm = await HubDatabase.On(kind);
 
-        await KilledWhen(disturbed, "files");
-        await KilledWhen(disturbed, "events");
-        var (code, output, errors) = await Import(disturbed);
+        await KillImport(disturbed, extract, onceFilled: "files");
+        await KillImport(disturbed, extract, onceFilled: "events");
+        var (code, output, errors) = await HostProcess.RunToEnd(
+            folder, "import", extract, $"--ConnectionStrings:Hub={disturbed.ConnectionString}");
         AssertClean(code, errors);
         Assert.Equal((bills, 0, 0), (Figures(output).Bills, Figures(output).Changed, Figures(output).Refused));
-        Assert.Equal((bills, bills, 0, 0, 0), await ImportHere(calm));
+        Assert.Equal((bills, bills, 0, 0, 0), Figures(await ImportHere(calm.ConnectionString, extract)));
 
         Assert.True((await Held(calm)).Length > 8 * bills);
         Assert.Equal(await Held(calm), await Held(disturbed));
-        Assert.Equal((bills, 0, 0, bills, 0), await ImportHere(disturbed));
-
-        Task<(int Code, string Output, string Errors)> Import(HubDatabase database) => HostProcess.RunToEnd(folder, "import", extract, $"--ConnectionStrings:Hub={database.ConnectionString}");
-
-        async Task<(int, int, int, int, int)> ImportHere(HubDatabase database)
-        {
-            await using var hub = await TestHub.Start(
-                database.ConnectionString, settings: ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
-            var result = await BillImport.Of(hub.Services).Run(extract);
-            return (result.Bills, result.New, result.Changed, result.Unchanged, result.Refused);
-        }
-
-        async Task KilledWhen(HubDatabase database, string table)
-        {
-            using var import = HostProcess.Program(folder, ["import", extract, $"--ConnectionStrings:Hub={database.ConnectionString}"]);
-            import.Start();
-            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
-            while (await database.Rows($"select cast(count(*) as text) from {table}") is [] or ["0"])
-            {
-                Assert.False(import.HasExited, "It ended before it was killed.");
-                await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
-            }
-
-            import.Kill();
-            await import.WaitForExitAsync(TestContext.Current.CancellationToken);
-        }
+        Assert.Equal((bills, 0, 0, bills, 0), Figures(await ImportHere(disturbed.ConnectionString, extract)));
 
         // Each event of each bill, and each text; when and in which order of bills is the run's own.
         static async Task<string[]> Held(HubDatabase database) =>
@@ -167,6 +124,34 @@ public sealed class ImportTests : IDisposable
             Assert.Contains("collab import <folder-or-zip>", errors, StringComparison.Ordinal);
         }
     }
+
+    /// <summary>Imports in the tests' process, which costs far less than a process of its own.</summary>
+    private static async Task<ImportResult> ImportHere(string connectionString, string extract)
+    {
+        // The host stops while rules still follow the import, and Orleans would log each of their calls as an error.
+        await using var hub = await TestHub.Start(connectionString,
+            builder => builder.Logging.AddFilter("Orleans", LogLevel.None), ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
+        return await BillImport.Of(hub.Services).Run(extract);
+    }
+
+    /// <param name="onceFilled">The table, with a condition or without, whose first row is the signal to kill.</param>
+    private async Task KillImport(HubDatabase database, string extract, string onceFilled)
+    {
+        using var import = HostProcess.Program(folder, ["import", extract, $"--ConnectionStrings:Hub={database.ConnectionString}"]);
+        import.Start();
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (await database.Rows($"select cast(count(*) as text) from {onceFilled}") is [] or ["0"])
+        {
+            Assert.False(import.HasExited, "It ended before it was killed.");
+            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+        }
+
+        import.Kill();
+        await import.WaitForExitAsync(TestContext.Current.CancellationToken);
+    }
+
+    private static (int, int, int, int, int) Figures(ImportResult result) =>
+        (result.Bills, result.New, result.Changed, result.Unchanged, result.Refused);
 
     private static (int Bills, int New, int Changed, int Unchanged, int Refused) Figures(string output)
     {

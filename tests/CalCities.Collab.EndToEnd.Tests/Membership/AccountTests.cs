@@ -1,4 +1,6 @@
 using System.Text.Json;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Testing;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -142,15 +144,13 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     public async Task A_real_hub_prints_a_link_for_its_first_admin_until_it_has_one()
     {
         await using var database = HubDatabase.OnSqlite();
+        var first = await IssueLinkOnEarlierHost(database);
         await using var host = await HostProcess.Start(database);
         Assert.DoesNotContain("Try it as", await new HttpClient().GetStringAsync(new Uri(host.Address, "/signin"), TestContext.Current.CancellationToken), StringComparison.Ordinal);
         await using var visitor = await chromium.Visit(host.Address);
-        var first = await Printed(host, 1);
 
         // A new start prints a new link, and the old one is good no more.
-        await host.Stop();
-        await host.Start();
-        var second = await Printed(host, 2);
+        var second = await Printed(host);
         await visitor.Page.GotoAsync(first);
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "This link no longer works" })).ToBeVisibleAsync();
         await visitor.Page.GotoAsync(second);
@@ -170,17 +170,23 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await host.Start();
         await visitor.Page.GotoAsync("/me");
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "Your account" })).ToBeVisibleAsync();
-        Assert.Equal(2, host.Output.Split("has no admin yet").Length - 1);
+        Assert.Equal(1, host.Output.Split("has no admin yet").Length - 1);
         await visitor.Leave();
     }
 
-    private static async Task<string> Printed(HostProcess host, int times)
+    private static async Task<string> IssueLinkOnEarlierHost(HubDatabase database)
+    {
+        await using var earlier = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
+        return $"/first/{await earlier.Grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key).Issue()}";
+    }
+
+    private static async Task<string> Printed(HostProcess host)
     {
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         using var soon = new CancellationTokenSource(Effort.Patience);
-        while (host.Output.Split("/first/").Length - 1 < times)
+        while (!host.Output.Contains("/first/", StringComparison.Ordinal))
             await poll.WaitForNextTickAsync(soon.Token);
-        return $"/first/{host.Output.Split("/first/")[times].Split('\n')[0].Trim()}";
+        return $"/first/{host.Output.Split("/first/")[1].Split('\n')[0].Trim()}";
     }
 
     private static async Task Authenticator(IPage page, bool verifies = true)

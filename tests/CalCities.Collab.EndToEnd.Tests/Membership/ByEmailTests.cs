@@ -22,9 +22,10 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var mailbox = await Dovecot.Start();
         await using var server = new MailServer();
         await using var database = HubDatabase.OnSqlite();
-        await using var host = Prepared(database, mailbox, server);
-        await committee.Gather(database, host.Address);
-        await host.Start();
+        var address = new Uri($"http://127.0.0.1:{HostProcess.FreePort()}");
+        await committee.Gather(database, address);
+        await using var host = await InProcessHub.Start(
+            database, settings: [$"--urls={address}", "--Demo:Enabled=false", .. Settings(mailbox, server)]);
         await using var chair = await SignInFromAnEmail(host, server);
 
         await committee.Ask();
@@ -64,7 +65,7 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var mailbox = await Dovecot.Start();
         await using var server = new MailServer();
         await using var database = await HubDatabase.On(kind);
-        await using var host = Prepared(database, mailbox, server);
+        await using var host = HostProcess.Prepared(database, Settings(mailbox, server));
         var replies = Enumerable.Range(1, 200).Select(n => string.Create(CultureInfo.InvariantCulture, $"Reply {n:000}.")).ToList();
         await committee.Gather(database, host.Address, async hub =>
         {
@@ -107,11 +108,11 @@ public sealed class ByEmailTests(Chromium chromium)
         Assert.Contains(said, output, StringComparison.Ordinal);
     }
 
-    private static HostProcess Prepared(HubDatabase database, Dovecot mailbox, MailServer server) => HostProcess.Prepared(database,
+    private static string[] Settings(Dovecot mailbox, MailServer server) =>
     [
         .. mailbox.Settings, .. server.Settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Mail:MentionWaitSeconds=0",
         "--Limits:WritingPerMinute=1000000",
-    ]);
+    ];
 
     private static async Task Until(Func<Task<bool>> isSo)
     {
@@ -121,7 +122,7 @@ public sealed class ByEmailTests(Chromium chromium)
             await poll.WaitForNextTickAsync(limit.Token);
     }
 
-    private async Task AddForwardedTextAndPost(HostProcess host, ReceivedMail question)
+    private async Task AddForwardedTextAndPost(InProcessHub host, ReceivedMail question)
     {
         await using var mayor = await chromium.Visit(host.Address);
         await mayor.Page.GotoAsync(question.Link("/email/confirm/").ToString());
@@ -134,7 +135,7 @@ public sealed class ByEmailTests(Chromium chromium)
     }
 
     /// <summary>The button of an email leads to its anchor, also by way of an emailed sign-in link.</summary>
-    private async Task<Visitor> SignInFromAnEmail(HostProcess host, MailServer server)
+    private async Task<Visitor> SignInFromAnEmail(InProcessHub host, MailServer server)
     {
         var chair = await chromium.Visit(host.Address);
         await chair.Page.GotoAsync("/go?to=/me/notices%23groups");

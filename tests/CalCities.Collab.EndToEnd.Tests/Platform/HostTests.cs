@@ -15,7 +15,7 @@ public sealed class HostTests
     [Fact]
     public async Task The_built_host_runs_unpublished_in_Production_from_another_folder_and_keeps_its_data_there()
     {
-        await using var host = await HostProcess.Start(null);
+        await using var host = await HostProcess.Start(null, "--Demo:Enabled=false");
 
         Assert.True(File.Exists(Path.Combine(host.Folder, "data", "collab.db")));
         foreach (var path in new[] { "/health/live", "/health/ready", "/signin", "/hub.css", "/_framework/blazor.web.js", "/_content/MudBlazor/MudBlazor.min.css" })
@@ -23,17 +23,6 @@ public sealed class HostTests
             using var answer = await Http.GetAsync(new Uri(host.Address, path), Cancel);
             Assert.True(answer.StatusCode == HttpStatusCode.OK, $"{path}: {answer.StatusCode}");
         }
-
-        Assert.Equal(0, await host.Stop());
-        Assert.Equal(
-            [
-                "Filling the demonstration, step 1 of 4: cities, groups and members",
-                "Filling the demonstration, step 2 of 4: bills",
-                "Filling the demonstration, step 3 of 4: five months of debates, meetings and letters",
-                "Filling the demonstration, step 4 of 4: upcoming events, and signatures on the results",
-                $"CalCities Collab is ready at http://127.0.0.1:{host.Address.Port}",
-            ], host.Output.Split('\n').Where(line => !Regex.IsMatch(line, @"^\S+Z warn: ")));
-        Assert.DoesNotMatch("ServerGC|XML encryptor|mapped explicitly", host.Output);
     }
 
     [Fact]
@@ -108,14 +97,14 @@ public sealed class HostTests
     [Fact]
     public async Task The_health_check_of_the_image_passes_on_a_host_that_is_ready_and_fails_where_none_is()
     {
-        await using var host = await HostProcess.Start(null, "--Demo:Enabled=false");
+        await using var database = HubDatabase.OnSqlite();
         var command = JsonSerializer.Deserialize<string[]>(Regex.Match(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docker", "Dockerfile"), Cancel),
             @"HEALTHCHECK.*\\\n\s*CMD (\[.*\])").Groups[1].Value)!;
 
-        Assert.Equal(0, await Check(host.Address.Port));
-        await host.Kill();
-        Assert.Equal(1, await Check(host.Address.Port));
+        await using (var host = await InProcessHub.Start(database, settings: "--Demo:Enabled=false"))
+            Assert.Equal(0, await Check(host.Address.Port));
+        Assert.Equal(1, await Check(HostProcess.FreePort()));
 
         async Task<int> Check(int port)
         {

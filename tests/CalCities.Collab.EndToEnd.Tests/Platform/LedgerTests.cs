@@ -55,15 +55,15 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
         var after = await Keep(moved);
         Assert.Equal($"{before.Key}\n{after.Key}\n", after.Keys);
         Assert.NotEqual(VerifierKey.Parse(before.Key)!.Name, VerifierKey.Parse(after.Key)!.Name);
-        var oldReceipt = await HostProcess.RunToEnd(
-            folder, "verify-proof", await Saved("old", before.Receipts[0]), "--key", await Saved("keys", after.Keys));
-        Assert.Equal((0, ""), (oldReceipt.Code, oldReceipt.Errors));
+        await using var errors = new StringWriter();
+        var oldReceipt = Path.Combine(folder, await Saved("old", before.Receipts[0]));
+        Assert.Equal((0, ""), (await LedgerCommands.VerifyProof(oldReceipt, after.Keys, TextWriter.Null, errors), errors.ToString()));
         Assert.Equal("", await Compare(moved, before.Head));
 
         var post = await Change(moved, "threads.posted.v1", " the ", " a ");
         var ballot = await Change(moved, "meetings.voted.v1", "\"No\"", "\"Yes\"");
-        var (code, named) = await Verify(moved, before.Head);
-        Assert.Equal(1, code);
+        // The command is the same on both databases, so one process shows that it prints what the comparison finds.
+        var named = to == "SQLite" ? await Verify(moved, before.Head) : await Compare(moved, before.Head);
         Assert.Equal([.. new[] { post, ballot }.Order(StringComparer.Ordinal)],
             named.Split('\n').Where(line => line.EndsWith(" was changed.", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
@@ -105,11 +105,13 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
         return $"{name.Single()}, {kind}) was changed.";
     }
 
-    private async Task<(int Code, string Errors)> Verify(HubDatabase database, string head)
+    /// <summary>The errors of a "verify --head" that fails.</summary>
+    private async Task<string> Verify(HubDatabase database, string head)
     {
         var (code, _, errors) = await HostProcess.RunToEnd(
             folder, "verify", $"--head={await Saved("head", head)}", $"--ConnectionStrings:Hub={database.ConnectionString}");
-        return (code, errors);
+        Assert.Equal(1, code);
+        return errors;
     }
 
     /// <summary>The faults that "verify --head" adds to those of "verify".</summary>
