@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Text;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab;
@@ -24,6 +25,13 @@ internal static partial class PageMistakes
         from name in type.GetEnumNames()
         where JoinedWords().IsMatch(name) && name != "PowerPoint"
         select name).ToFrozenSet(StringComparer.Ordinal);
+
+    /// <summary>The mistakes in what a browser shows now.</summary>
+    public static async Task<string[]> SeenBy(Visitor visitor)
+    {
+        using var page = await new HtmlParser().ParseDocumentAsync(await visitor.Page.ContentAsync());
+        return [.. In(page)];
+    }
 
     /// <summary>A line for each mistake, with the words around it.</summary>
     public static IEnumerable<string> In(IDocument page)

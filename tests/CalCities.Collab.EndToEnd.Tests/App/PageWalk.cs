@@ -55,8 +55,14 @@ internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisp
     {
         var visitor = visitors[persona];
         await visitor.Loaded();
-        using var page = await new HtmlParser().ParseDocumentAsync(await visitor.Page.ContentAsync());
-        Note(persona, new Uri(visitor.Page.Url).PathAndQuery, PageMistakes.In(page).Concat(visitor.Faults));
+        Note(persona, new Uri(visitor.Page.Url).PathAndQuery, (await PageMistakes.SeenBy(visitor)).Concat(visitor.Faults));
+    }
+
+    /// <summary>Another test reads these addresses in a browser, so <see cref="FollowLinks"/> reads only the HTML of their kinds.</summary>
+    public void SkipInBrowser(IEnumerable<string> addresses)
+    {
+        foreach (var address in addresses.Select(address => new Uri(hub.Address, address)))
+            kindsSeenInBrowser.Add(KindOf(RouteOf(address)!, address));
     }
 
     /// <summary>

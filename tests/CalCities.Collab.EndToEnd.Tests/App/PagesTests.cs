@@ -76,6 +76,10 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
 
     public static TheoryData<string> People => [.. Pages.Keys];
 
+    /// <summary>These are read for <see cref="PageMistakes"/> here, so the walk need not open their kinds in a browser again.</summary>
+    internal static IEnumerable<string> Addresses =>
+        Pages.Values.SelectMany(pages => pages).Where(page => !page.Contains('→', StringComparison.Ordinal));
+
     [Theory]
     [MemberData(nameof(People))]
     public async Task Every_page_fits_every_window_shows_the_keyboard_passes_axe_and_has_MudBlazor_only_if_it_is_a_desk(string persona)
@@ -95,6 +99,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0]
                 || page is "/welcome" or "/league/hced";
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
+            faults.AddRange((await PageMistakes.SeenBy(visitor)).Select(mistake => $"{page}: {mistake}"));
             if (await visitor.OverflowAtDoubledText() is > 0 and var pixels)
                 faults.Add($"{page} at 200% text: {pixels} px scroll sideways");
             // A page that opens a staff form begins with the focus on it, and the review with the focus on its first bill.

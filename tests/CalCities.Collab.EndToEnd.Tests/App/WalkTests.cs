@@ -54,6 +54,7 @@ public sealed class WalkTests(Chromium chromium)
         await Send(hub.Address, Staff, new GroupId("coastal-cities-group").Stream, new GroupCommand.Merge(new("eq")));
         await walk.Open(Staff, "/groups/coastal-cities-group");
         var wall = await ShareAWall(hub.Services.GetRequiredService<Usher>());
+        walk.SkipInBrowser(PagesTests.Addresses);
         foreach (var role in Roles)
             await walk.FollowLinks(role, [.. Starts, wall]);
 
