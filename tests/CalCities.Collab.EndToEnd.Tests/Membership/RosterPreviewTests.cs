@@ -63,6 +63,23 @@ public sealed class RosterPreviewTests(DemonstrationHub hub, Chromium chromium)
         await staff.Leave();
     }
 
+    [Fact]
+    public async Task A_council_member_who_moves_loses_the_council_seat_and_her_other_seats_are_listed()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", "/admin/rosters?person=eq-member-30");
+        await staff.Page.Locator("#office").FillAsync("City Manager");
+        await staff.Page.Locator("#city").FillAsync("Ventura");
+        await Button(staff, "See what would change").First.ClickAsync();
+        await Expect(staff.Page.GetByLabel("What is lost")).ToContainTextAsync("no longer sits on the council of");
+        await Look(staff, "roster-move");
+
+        await Button(staff, "End this seat").First.ClickAsync();
+
+        await Expect(staff.Page.GetByLabel("What is lost")).ToContainTextAsync("loses the seat as");
+        await staff.Leave();
+    }
+
     private static ILocator Button(Visitor visitor, string name) => visitor.Page.GetByRole(AriaRole.Button, new() { Name = name });
 
     private static async Task Look(Visitor visitor, string name)

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -13,7 +15,13 @@ public abstract record ConversationCommand : ICommand
 
     /// <summary>Someone of this body, which has so many members, is about to say something. The door asks before every such act.</summary>
     [GenerateSerializer, Immutable, Alias("conversations.enter")]
-    public sealed record Enter(MemberId Member, LocalBody Body, int Size, string Subject, GuardMode Mode, CommandId Act) : ConversationCommand;
+    public sealed record Enter(MemberId Member, LocalBody Body, int Size, string Subject, GuardMode Mode, CommandId Act)
+        : ConversationCommand
+    {
+        /// <summary>Those who took part and no longer sit on the body. They don't count toward its majority.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<MemberId>? FormerMembers { get; init; }
+    }
 
     /// <summary>What they were about to say is recorded.</summary>
     [GenerateSerializer, Immutable, Alias("conversations.stay")]

@@ -54,7 +54,7 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
             (_, ConversationCommand.Enter c) when PartOf(state, c.Member) is { Stays: true } or { UnderWay.Count: >= MaxUnderWay } => Decision<ConversationEvent>.Accept(),
             (_, ConversationCommand.Enter c) when PartOf(state, c.Member) is { UnderWay: var under } && under.Contains(c.Act.Value) => Decision<ConversationEvent>.Accept(),
             (_, ConversationCommand.Enter c)
-                when ConversationFact.IsMajority(Others(state, c.Member) + 1, c.Size) && Against(state, c) is { } refusal => refusal,
+                when ConversationFact.IsMajority(Others(state, c) + 1, c.Size) && Against(state, c) is { } refusal => refusal,
             (_, ConversationCommand.Enter c) => new ConversationEvent.Entered(c.Member, c.Body, c.Subject, c.Act),
 
             (_, ConversationCommand.Stay c) => PartOf(state, c.Member) is { Stays: false } ? new ConversationEvent.Stayed(c.Member, c.Act) : Decision<ConversationEvent>.Accept(),
@@ -126,6 +126,7 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
 
     private static Part? PartOf(Conversation state, MemberId member) => state is Conversation.UnderWay s ? s.Known.Parts.GetValueOrDefault(member.Value) : null;
 
-    private static int Others(Conversation state, MemberId member) =>
-        state is Conversation.UnderWay s ? s.Known.Parts.Count - (s.Known.Parts.ContainsKey(member.Value) ? 1 : 0) : 0;
+    private static int Others(Conversation state, ConversationCommand.Enter c) => state is Conversation.UnderWay s
+        ? s.Known.Parts.Keys.Select(key => new MemberId(key)).Except(c.FormerMembers ?? []).Count(member => member != c.Member)
+        : 0;
 }

@@ -21,6 +21,22 @@ public static class CouncilOffices
         return parts is ["council"] or ["member", "council"] || parts.Exists(part => IsSeat(part, city));
     }
 
+    /// <summary>True only where a title plainly has no seat on a council or commission: "City Manager", "Former Mayor".</summary>
+    public static bool RulesOutSeat(string office)
+    {
+        var words = WordsOf(office);
+        if (words is ["former" or "retired", ..])
+            return !Separators.Any(separator => office.Contains(separator, StringComparison.OrdinalIgnoreCase));
+        return words.Any(IsOfStaff) && !words.Any(MayNameSeat);
+    }
+
+    private static bool IsOfStaff(string word) =>
+        word is "manager" or "administrator" or "clerk" or "attorney" or "director" or "chief" or "treasurer" or "engineer" or "analyst"
+            or "planner" or "assistant" or "staff";
+
+    private static bool MayNameSeat(string word) => word is "mayor" or "supervisor" or "member" or "chair"
+        || word.StartsWith("council", StringComparison.Ordinal) || word.StartsWith("commission", StringComparison.Ordinal);
+
     private static bool IsSeat(string title, CityId city) => title switch
     {
         "mayor" or "deputymayor" => !HasSeparateMayor(city),

@@ -28,6 +28,13 @@ public abstract record MemberCommand : ICommand
         /// <summary>The city's id where its name doesn't tell it; see <see cref="Standing.HomeId"/>.</summary>
         [Id(4), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
         public CityId? HomeId { get; init; }
+
+        /// <summary>
+        /// Whether the person stays on their council or commission. Left out, a new city or a staff office ends the seat, another title
+        /// on the same council keeps it, and a new office that says neither is refused.
+        /// </summary>
+        [Id(5), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        public bool? KeepsBody { get; init; }
     }
 
     /// <summary>The person sits on this council or commission at home.</summary>

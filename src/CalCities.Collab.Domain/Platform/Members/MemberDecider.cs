@@ -157,12 +157,32 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
     private static Decision<MemberEvent> Suspend(MemberCommand.Suspend c) =>
         c.Reason is { Length: > 0 and <= MaxReasonLength } ? new MemberEvent.Suspended(c.Reason) : MemberRefusals.ReasonMissing;
 
-    private static Decision<MemberEvent> Describe(Standing standing, MemberCommand.Describe c) =>
-        c.Office is not { Length: > 0 and <= MaxNameLength } || c.City is { Length: 0 or > MaxNameLength } ? MemberRefusals.OfficeMissing
-        : c.Name is { Length: 0 or > MaxNameLength } ? MemberRefusals.NameTooLong
-        : !IsHome(c.HomeId, c.City) ? MemberRefusals.BadHome
-        : (standing.Name, standing.Office, standing.City, standing.Duty, standing.HomeId) == (c.Name, c.Office, c.City, c.Duty, c.HomeId) ? Decision<MemberEvent>.Accept()
-        : new MemberEvent.Described(c.Name, c.Office, c.City, c.Duty) { HomeId = c.HomeId };
+    private static Decision<MemberEvent> Describe(Standing standing, MemberCommand.Describe c)
+    {
+        if (c.Office is not { Length: > 0 and <= MaxNameLength } || c.City is { Length: 0 or > MaxNameLength })
+            return MemberRefusals.OfficeMissing;
+        if (c.Name is { Length: 0 or > MaxNameLength })
+            return MemberRefusals.NameTooLong;
+        if (!IsHome(c.HomeId, c.City))
+            return MemberRefusals.BadHome;
+        var seat = SeatAfter(standing, c);
+        if (seat == LocalSeatOutcome.Unclear)
+            return MemberRefusals.SeatUnclear;
+
+        List<MemberEvent> events = [];
+        if ((standing.Name, standing.Office, standing.City, standing.Duty, standing.HomeId) != (c.Name, c.Office, c.City, c.Duty, c.HomeId))
+            events.Add(new MemberEvent.Described(c.Name, c.Office, c.City, c.Duty) { HomeId = c.HomeId });
+        if (seat == LocalSeatOutcome.Ends)
+            events.Add(new MemberEvent.Rose());
+        return Decision<MemberEvent>.Accept([.. events]);
+    }
+
+    private static LocalSeatOutcome SeatAfter(Standing standing, MemberCommand.Describe c) => (standing.Body, c.KeepsBody) switch
+    {
+        (null, _) or (_, true) => LocalSeatOutcome.Stays,
+        (_, false) => LocalSeatOutcome.Ends,
+        ({ } seat, null) => LocalSeat.After(seat, (standing.Office, standing.Home), (c.Office, Standing.HomeOf(c.HomeId, c.City))),
+    };
 
     /// <summary>Whether an id given beside a city's name can be one: none, or a city's that is named.</summary>
     private static bool IsHome(CityId? home, string? city) => home is not { } id || (city is not null && LocalBody.IsSlug(id.Value, CityId.MaxLength));

@@ -16,6 +16,10 @@ public static class MemberRefusals
         $"A name can have up to {MemberDecider.MaxNameLength} characters. Leave it blank if only the office is known.");
     public static readonly Refusal ReasonMissing = new("ReasonMissing", $"Give a reason of up to {MemberDecider.MaxReasonLength} characters for the record.");
     public static readonly Refusal BadBody = new("BadBody", "A council or commission is named by its city and a short word such as council or planning-commission.");
+    public static readonly Refusal SeatUnclear = new("SeatUnclear",
+        "The new office doesn’t say whether this person stays on their council or commission. Make the change under Rosters, which asks. "
+        + "A program sends keepsBody as true or false.");
+
     public static readonly Refusal BadHome = new("BadHome", "A city's id is a short word such as davis, and needs the city's name with it.");
     public static readonly Refusal OfficeMissing = new("OfficeMissing", $"An account needs an office of 1 to {MemberDecider.MaxNameLength} characters, such as Mayor.");
 }

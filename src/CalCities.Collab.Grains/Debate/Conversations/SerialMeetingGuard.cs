@@ -19,7 +19,11 @@ internal sealed class SerialMeetingGuard : IConversationGuard
             return ConversationEntry.Free;
         var mode = topic.Group is { } id && await door.Ask(id.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
         var conversation = ConversationId.Of(body, topic.Subject);
-        var outcome = await Send(door, conversation, person, new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act));
+        var enter = new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act);
+        var outcome = await Send(door, conversation, person, enter);
+        if (outcome is Outcome.Refused
+            && await FormerMembers(door, (ConversationFact?)(await door.Ask(conversation.Stream)).Fact, person) is [_, ..] gone)
+            outcome = await Send(door, conversation, person, enter with { FormerMembers = gone });
         if (outcome is Outcome.Refused refused && body.Name == LocalBody.Council && city.IsCouncilAssumed)
             outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, size));
         if (outcome is not Outcome.Recorded)
@@ -27,7 +31,7 @@ internal sealed class SerialMeetingGuard : IConversationGuard
 
         var known = (ConversationFact?)(await door.Ask(conversation.Stream)).Fact;
         var noted = mode == GuardMode.Off || (mode == GuardMode.Warn && known?.Warned.Contains(person.Member.Value) is true);
-        var fellows = noted ? [] : known?.Parts.Keys.Select(key => new MemberId(key)).Where(member => member != person.Member).ToImmutableArray() ?? [];
+        ImmutableArray<MemberId> fellows = noted ? [] : [.. Others(known, person).Except(await FormerMembers(door, known, person))];
         return new ConversationEntry(null,
             fellows.IsEmpty ? null : new KnownFact(conversation.Stream, 0, new CouncilColleagues(fellows, mode == GuardMode.Warn)),
             known?.Parts.GetValueOrDefault(person.Member.Value) is { Stays: false } ? conversation.Stream : null);
@@ -40,6 +44,21 @@ internal sealed class SerialMeetingGuard : IConversationGuard
             await Send(door, new ConversationId(conversation.Key), person, new ConversationCommand.Stay(person.Member, act));
         else if (outcome is Outcome.Refused)
             await Send(door, new ConversationId(conversation.Key), person, new ConversationCommand.Leave(person.Member, act));
+    }
+
+    private static IEnumerable<MemberId> Others(ConversationFact? known, Actor.Person person) =>
+        (known?.Parts.Keys ?? []).Select(key => new MemberId(key)).Where(member => member != person.Member);
+
+    /// <summary>Who took part and has left this person's body since. A suspended account has no fact, and goes on counting.</summary>
+    private static async Task<ImmutableArray<MemberId>> FormerMembers(IDoorway door, ConversationFact? known, Actor.Person person)
+    {
+        List<MemberId> former = [];
+        foreach (var member in Others(known, person))
+        {
+            if (await door.Ask(member.Stream) is { Fact: MemberFact fact } && fact.Standing.Body != person.Standing.Body)
+                former.Add(member);
+        }
+        return [.. former];
     }
 
     /// <summary>Under an id of its own each time: the act's own id in the command is what makes it count once, and a refused act may be tried again.</summary>

@@ -2,6 +2,7 @@ using CalCities.Collab.Conversations;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
@@ -35,7 +36,13 @@ internal sealed class SpeakersCheck(IEventStore store, Kinds kinds, IGrainFactor
         {
             if (await grains.FactOf(council.Key.City) is not { } city || !city.Bodies.TryGetValue(council.Key.Name, out var size))
                 continue;
-            var elsewhere = (await grains.FactOf(ConversationId.Of(council.Key, subject)))?.Parts.Keys ?? [];
+            List<string> elsewhere = [];
+            foreach (var member in (await grains.FactOf(ConversationId.Of(council.Key, subject)))?.Parts.Keys ?? [])
+            {
+                // As in the guard, someone who has left the body doesn't count, and a suspended account does.
+                if (await grains.FactOf(new MemberId(member)) is not { } fact || fact.Standing.Body == council.Key)
+                    elsewhere.Add(member);
+            }
             if (ConversationFact.IsMajority(council.Union(elsewhere, StringComparer.Ordinal).Count(), size))
                 return true;
         }

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Members;
 internal sealed class MemberIndex : IIndex
 {
     public string Name => "members";
-    public int Version => 5;
+    public int Version => 6;
     public IReadOnlyList<string> Tables => ["members_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
@@ -25,7 +25,8 @@ internal sealed class MemberIndex : IIndex
                 break;
 
             case MemberEvent.Described e:
-                batch.TouchFound("select coalesce(city_slug, 'all') from members_list where member = @key", member);
+                batch.Run("update members_list set former_city = city_slug where member = @member", new { member });
+                batch.TouchFound("select coalesce(former_city, 'all') from members_list where member = @key", member);
                 batch.Run("update members_list set name = @name, office = @office, city = @city, duty = @duty, city_slug = @slug where member = @member",
                     new { member, name = e.Name, office = e.Office, city = e.City, duty = (int)e.Duty, slug = Standing.HomeOf(e.HomeId, e.City)?.Value });
                 FoundBy($"{e.Name} {e.Office} {e.City} {e.HomeId}");
@@ -33,13 +34,14 @@ internal sealed class MemberIndex : IIndex
                 break;
 
             case MemberEvent.Sits e:
-                batch.Run("update members_list set body = @body where member = @member", new { member, body = e.Body.Name });
-                Touch(null);
+                batch.Run("update members_list set body = @body, body_city = @city where member = @member",
+                    new { member, body = e.Body.Name, city = e.Body.City.Value });
+                TouchHome();
                 break;
 
             case MemberEvent.Rose:
-                batch.Run("update members_list set body = null where member = @member", new { member });
-                Touch(null);
+                batch.Run("update members_list set body = null, body_city = null where member = @member", new { member });
+                TouchHome();
                 break;
 
             case MemberEvent.Merged e:
@@ -50,13 +52,18 @@ internal sealed class MemberIndex : IIndex
             case MemberEvent.Suspended or MemberEvent.Reinstated:
                 batch.Run("update members_list set suspended = @suspended, merged_into = null where member = @member",
                     new { member, suspended = recorded.Event is MemberEvent.Suspended ? 1 : 0 });
-                batch.TouchFound("select coalesce(city_slug, 'all') from members_list where member = @key", member);
-                Touch(null);
+                TouchHome();
                 break;
         }
 
         void FoundBy(string text) =>
             batch.Run("update members_list set words = @words where member = @member", new { member, words = SearchText.Of(text) });
+
+        void TouchHome()
+        {
+            batch.TouchFound("select coalesce(city_slug, 'all') from members_list where member = @key", member);
+            Touch(null);
+        }
 
         void Touch(string? slug)
         {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -18,6 +19,9 @@ public enum RosterStage
 /// <summary>An import in the list; File and Plan are hashes of stored files.</summary>
 public sealed record RosterRow(RosterId Id, DateTimeOffset At, MemberId? By, string File, string Plan, int People, int Seats, RosterStage Stage, string? Reason);
 
+/// <summary>A seat that doesn't fit its holder: in another city than their own, or on a council without a council's title.</summary>
+public sealed record DoubtfulSeat(MemberId Member, string DisplayName, LocalBody Seat, string CityName);
+
 /// <summary>Imports of rosters, for staff and admins.</summary>
 public sealed class RosterQueries(IHubDatabase database)
 {
@@ -29,6 +33,25 @@ public sealed class RosterQueries(IHubDatabase database)
 
     /// <summary>Imports that a host left under way.</summary>
     public Task<ImmutableArray<RosterRow>> Unfinished(CancellationToken cancel = default) => Rows("stage in (0, 3)", int.MaxValue, cancel);
+
+    /// <summary>Active people whom the open-meeting guard may count on the wrong council or commission, by city.</summary>
+    public Task<ImmutableArray<DoubtfulSeat>> DoubtfulSeats(CancellationToken cancel = default) => database.Read(async connection =>
+    {
+        var rows = await connection.QueryAsync<(
+            string Member, string? Name, string Office, string? City, string? Home, string Body, string BodyCity, string CityName)>(
+            new CommandDefinition(
+                """
+                select m.member, m.name, m.office, m.city, m.city_slug, m.body, m.body_city, coalesce(c.name, m.body_city)
+                from members_list m left join cities_list c on c.city = m.body_city
+                where m.body_city is not null and m.suspended = 0 order by m.body_city, m.member
+                """, cancellationToken: cancel));
+        return rows
+            .Where(row => row.Home != row.BodyCity
+                || (row.Body == LocalBody.Council && !CouncilOffices.Includes(row.Office, new CityId(row.BodyCity))))
+            .Select(row => new DoubtfulSeat(new(row.Member), string.Join(", ", new[] { row.Name, row.Office, row.City }.OfType<string>()),
+                new(new(row.BodyCity), row.Body), row.CityName))
+            .ToImmutableArray();
+    }, cancel);
 
     private Task<ImmutableArray<RosterRow>> Rows(string where, int most, CancellationToken cancel) => database.Read(async connection =>
     {

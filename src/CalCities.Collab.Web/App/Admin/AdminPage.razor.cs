@@ -6,6 +6,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
+using CalCities.Collab.Rosters;
 using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
@@ -38,6 +39,7 @@ public sealed partial class AdminPage
     [Inject] private AuditQueries Audit { get; set; } = default!;
     [Inject] private BillQueries Bills { get; set; } = default!;
     [Inject] private MemberQueries People { get; set; } = default!;
+    [Inject] private RosterQueries Rosters { get; set; } = default!;
     [Inject] private RecordQueries Records { get; set; } = default!;
     [Inject] private LagQueries Lags { get; set; } = default!;
     [Inject] private RefusedCommandQueries RefusedCommands { get; set; } = default!;
@@ -129,6 +131,12 @@ public sealed partial class AdminPage
         {
             yield return new("Open-meeting guard", Tone.Gold, $"Mayors and council members on no council: {Number(uncounted)}.",
                 "The guard doesn’t count them. Open Rosters to put them on their councils.");
+        }
+
+        if (await Rosters.DoubtfulSeats() is { Length: > 0 and var doubtful })
+        {
+            yield return new("Council seats to check", Tone.Gold, $"Seats that don’t fit the holder’s office or city: {Number(doubtful)}.",
+                "A wrong one can make the open-meeting guard stop a real member. Open Rosters to check them.");
         }
 
         var import = await Last(AuditActions.Imported);

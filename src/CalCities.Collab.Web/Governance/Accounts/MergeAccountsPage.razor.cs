@@ -13,12 +13,16 @@ namespace CalCities.Collab.Accounts;
 /// <summary>Closing the account comes last, and every earlier step can be repeated, so a press finishes a merge that was cut off.</summary>
 public sealed partial class MergeAccountsPage
 {
+    private const string Moves = "moves", Ends = "ends";
+
     private static readonly Actor.Program Merging = new("merge-accounts");
 
     private AccountRow? source, target;
     private ImmutableArray<AccountRow> found = [];
     private List<GroupView> seats = [];
     private Refusal? obstacle;
+    private CouncilSeat? council;
+    private bool hasMoved;
 
     [Inject] private AccountDirectory Accounts { get; set; } = null!;
     [Inject] private IAccountBook Book { get; set; } = null!;
@@ -29,7 +33,7 @@ public sealed partial class MergeAccountsPage
 
     protected override bool IsThere => Viewer is not null;
 
-    protected override FormHandler[] Handlers => [On<MergeInput>(_ => Merge())];
+    protected override FormHandler[] Handlers => [On<MergeInput>(Merge)];
 
     private string Query => Asked("q") is { Length: > 0 } typed ? typed : source!.DisplayName.Split(',')[0];
 
@@ -48,6 +52,7 @@ public sealed partial class MergeAccountsPage
         var key = source.Member.Value;
         seats = [.. groups.OfType<GroupView>().Where(group => group.Seats.ContainsKey(key) || group.Next?.Seats.ContainsKey(key) == true)];
         obstacle = await AgainstNow();
+        await LoadCouncilSeat(source.Member, target.Member);
     }
 
     private static string AddressOf(MemberId from, MemberId into) => $"/admin/accounts/merge?from={from}&into={into}";
@@ -68,7 +73,7 @@ public sealed partial class MergeAccountsPage
         }
     }
 
-    private async Task Merge()
+    private async Task Merge(MergeInput form)
     {
         if (source is not { MergedInto: null, Member: var from } || target is not { Member: var into })
             return;
@@ -79,6 +84,11 @@ public sealed partial class MergeAccountsPage
             Refuse(against);
             return;
         }
+        if (council is { Outcome: LocalSeatOutcome.Unclear } && form.Seat is not (Moves or Ends))
+        {
+            RefuseField(nameof(form.Seat), $"Choose whether this person is still on {council.Name}.");
+            return;
+        }
 
         foreach (var group in seats)
         {
@@ -86,7 +96,7 @@ public sealed partial class MergeAccountsPage
                 return;
         }
 
-        if (await MoveFollows(from, into, kept!) is not null || await MoveCouncilSeat(from, into, kept!) is not null
+        if (await MoveFollows(from, into, kept!) is not null || await MoveCouncilSeat(into, form) is not null
             || await Send(from, new MemberCommand.MergeInto(into)) is not null)
             return;
         await Grains.GetGrain<IAccessGrain>(from.Value).EndOthers(null);
@@ -127,14 +137,27 @@ public sealed partial class MergeAccountsPage
         return await Await(Door.Execute(Merging, FollowingId.Of(into), IdOf(command), command));
     }
 
-    /// <summary>The open-meeting guard must go on counting the person.</summary>
-    private async Task<Refusal?> MoveCouncilSeat(MemberId from, MemberId into, Standing kept)
+    /// <summary>To the council seat, a merge is a move from the closed account's office and city to those of the one that stays.</summary>
+    private async Task LoadCouncilSeat(MemberId from, MemberId into)
     {
-        var old = (await Topics.Read(from, Viewer)).View;
-        if (kept.Body is not null || (old?.Standing ?? old?.Kept)?.Body is not { } body)
-            return null;
-        return await Send(into, new MemberCommand.Sit(body));
+        var (closing, staying) = ((await Topics.Read(from, Viewer)).View, (await Topics.Read(into, Viewer)).View);
+        if ((closing?.Standing ?? closing?.Kept) is not { } old || staying?.Standing is not { } kept)
+            return;
+        hasMoved = old.Home != kept.Home || !LocalSeat.IsSameOffice(old.Office, kept.Office);
+        if (old.Body is not { } body || body == kept.Body)
+            return;
+        var outcome = kept.Body is null ? LocalSeat.After(body, (old.Office, old.Home), (kept.Office, kept.Home)) : LocalSeatOutcome.Ends;
+        council = new(body, LocalSeat.InWords(body.Name, (await Grains.FactOf(body.City))?.Name ?? old.City), outcome);
     }
 
-    private sealed record MergeInput;
+    /// <summary>The open-meeting guard must go on counting someone who still has the seat, and nobody else.</summary>
+    private async Task<Refusal?> MoveCouncilSeat(MemberId into, MergeInput form) =>
+        council is { } seat && (seat.Outcome == LocalSeatOutcome.Stays || (seat.Outcome == LocalSeatOutcome.Unclear && form.Seat == Moves))
+            ? await Send(into, new MemberCommand.Sit(seat.Body))
+            : null;
+
+    private sealed record CouncilSeat(LocalBody Body, string Name, LocalSeatOutcome Outcome);
+
+    /// <param name="Seat">What becomes of the council seat, where the offices don't say.</param>
+    private sealed record MergeInput(string Seat = "");
 }

@@ -22,6 +22,7 @@ public sealed partial class RostersPage
     private IReadOnlyDictionary<string, string>? typed;
     private ImmutableArray<RosterRow> last = [];
     private ImmutableArray<MemberRow> withoutCouncil = [];
+    private ImmutableArray<DoubtfulSeat> doubtful = [];
 
     [Inject] private MemberQueries People { get; set; } = null!;
 
@@ -41,6 +42,7 @@ public sealed partial class RostersPage
     [
         On<UploadInput>(Upload), On<RosterRowInput>(EditRow), On<ApplyRosterInput>(Apply), On<UndoInput>(Undo),
         On<CouncilsInput>(_ => PreviewCouncils()),
+        On<EndSeatInput>(form => EditRow(new(Body: RosterWords.None, Member: form.Member))),
         On<AnswersInput>(async form => GoTo((await form.AddTo(draft, Files, Cancel)).Address)),
         On<ColumnsInput>(async form => GoTo((await form.AddTo(draft, Files, Grains, Cancel)).Address)),
     ];
@@ -58,6 +60,7 @@ public sealed partial class RostersPage
     {
         last = await Rosters.Last(Cancel);
         withoutCouncil = await People.WithoutCouncil(Cancel);
+        doubtful = await Rosters.DoubtfulSeats(Cancel);
         var place = DeskPlace.Of(Http.Request);
         draft = RosterDraft.Of(Asked) with { Place = Asked("group") is { Length: > 0 } group ? place with { Shown = group } : place };
         // A preview takes a while, and most forms only lead to the next one.
@@ -181,6 +184,8 @@ public sealed partial class RostersPage
     private sealed record UploadInput(IFormFile? File = null, bool Whole = false);
 
     private sealed record CouncilsInput;
+
+    private sealed record EndSeatInput(string Member);
 
     private sealed record UndoInput(string Import);
 }

@@ -165,6 +165,37 @@ public sealed class SerialMeetingGuardTests(SharedSqliteHub shared) : IClassFixt
     }
 
     [Fact]
+    public async Task Someone_who_has_left_the_council_no_longer_counts_until_the_seat_is_given_back()
+    {
+        var council = await Council("Davis", 4);
+        var post = await Posted(council[0], Water);
+        await Posted(council[1], Water);
+        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[2], Water));
+
+        await Do(council[0], new MemberCommand.Describe(null, "City Manager", "Long Beach", Duty.None));
+        Assert.IsType<Outcome.Recorded>(await Send(council[1], Water, new ThreadCommand.Agree(post)));
+        await Do(council[0], new MemberCommand.Describe(null, "Council Member", "Davis", Duty.None));
+        await Do(council[0], new MemberCommand.Sit(new(CityId.OfName("Davis"), LocalBody.Council)));
+        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[2], Water));
+
+        await Do(council[0], new MemberCommand.Rise());
+        Assert.IsType<Outcome.Recorded>(await Say(council[2], Water));
+        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[3], Water));
+    }
+
+    [Fact]
+    public async Task Setting_a_bill_warns_of_no_majority_that_needs_someone_who_has_left_the_council()
+    {
+        var council = await Council("Davis", 3);
+        await Posted(council[0], Water);
+        await Posted(council[1], Water);
+        await Posted(council[2], Topic);
+        await Do(council[0], new MemberCommand.Rise());
+
+        Assert.IsType<Outcome.Recorded>(await Send(new MemberId("staff"), Topic, new ThreadCommand.SetBill(bill, IsWarned: false)));
+    }
+
+    [Fact]
     public async Task Nobody_learns_by_the_guard_of_a_thread_that_they_may_not_read()
     {
         var council = await Council(Davis, 3);

@@ -117,6 +117,38 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
         Assert.Contains(old.Value, (await league.ReadGroup(caucus)).Seats.Keys);
     }
 
+    [Fact]
+    public async Task A_council_seat_does_not_follow_a_merge_into_another_city_s_manager()
+    {
+        var (old, kept) = (await Has("left@lodi.example"), await league.Has("manager@davis.example", "Left", "City Manager", "Davis"));
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+
+        var preview = await staff.Read($"/admin/accounts/merge?from={old}&into={kept}");
+        Assert.Contains("Its seat on the council of Lodi ends, since the account that stays has another office, city or seat.",
+            preview.Says("main li"), StringComparer.Ordinal);
+        await staff.Press(preview, "Merge the accounts");
+
+        Assert.Null(await Presence.StandingOf(league.Host.Grains, old));
+        Assert.Null((await Presence.StandingOf(league.Host.Grains, kept))!.Body);
+    }
+
+    [Theory]
+    [InlineData("moves", LocalBody.Council)]
+    [InlineData("ends", null)]
+    public async Task A_merge_asks_about_the_council_seat_where_the_office_does_not_say(string answer, string? body)
+    {
+        var old = await Has($"{answer}@lodi.example");
+        var kept = await league.Has($"{answer}-too@lodi.example", answer, "City official", "Lodi");
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+
+        var page = await staff.Press(await staff.Read($"/admin/accounts/merge?from={old}&into={kept}"), "Merge the accounts");
+        Assert.Equal(["seat: Choose whether this person is still on the council of Lodi."], page.Errors());
+        await staff.Press(page, "Merge the accounts", ("seat", answer));
+
+        Assert.Null(await Presence.StandingOf(league.Host.Grains, old));
+        Assert.Equal(body, (await Presence.StandingOf(league.Host.Grains, kept))!.Body?.Name);
+    }
+
     private Task<MemberId> Has(string email) => league.Has(email, email[..email.IndexOf('@', StringComparison.Ordinal)], "Mayor", "Lodi");
 
     private async Task<string> Merge(MemberId from, MemberId into)

@@ -133,6 +133,12 @@ public sealed class CityPageTests(OneHub shared) : PagesOnAHub(shared), IClassFi
         await Shows(visited, "h1", "Davis");
         await Shows(visited, "[aria-labelledby=officials] li", "City Clerk", "Mayor On the council", "Vice Mayor On the council");
         Assert.Empty(visited.FindAll("form, #talks, a[href$='/record']"));
+
+        await Do(vice, new MemberCommand.Describe(null, "City Manager", "Lodi", Duty.None));
+        await Hub.CaughtUp();
+        await SignIn(clerk);
+        await Shows(Open("davis"), "[aria-labelledby=talks] li .row",
+            "AB 9001 Street trees: grants. 1 of 5 members", "A group’s own topic 1 of 5 members");
     }
 
     [Theory]

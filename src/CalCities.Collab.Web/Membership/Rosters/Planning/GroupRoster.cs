@@ -19,6 +19,8 @@ internal sealed class GroupRoster(
     /// <summary>Those of the file in its order, then the others who sit.</summary>
     private IEnumerable<string> Everyone => said.Keys.Union(held.Keys, StringComparer.Ordinal);
 
+    public (GroupId Group, string? Term) Place => (view.Group, term);
+
     /// <summary>Whole: the group has the seats that the file lists, and no others.</summary>
     public IEnumerable<SeatChange> Changes(bool whole, Func<MemberId, string> nameOf)
     {

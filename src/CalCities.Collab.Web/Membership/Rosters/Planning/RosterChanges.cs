@@ -14,6 +14,9 @@ public sealed record RosterChanges(
     /// <summary>For each group whose seats change: how many are then filled, and its quorum.</summary>
     public ImmutableArray<string> Quorums { get; init; } = [];
 
+    /// <summary>The seats that people keep although their office or city changes; those with a reason for doubt come first.</summary>
+    public ImmutableArray<SeatToReview> ToReview { get; init; } = [];
+
     internal static RosterChanges Of(RosterPlan plan, RosterKnown known, Func<MemberId, string> nameOf)
     {
         string Place(SeatChange seat) => $"{known.Views[seat.Group].Name}{(seat.Term is null ? "" : $" ({seat.Term})")}";
@@ -25,14 +28,14 @@ public sealed record RosterChanges(
         return new(
             [.. CountsOf(plan).Where(count => count.Number > 0).Select(count => $"{count.Number:N0} {count.Words}")],
             [
-                .. plan.People.SelectMany(change => LossesOf(change).Select(loss => $"{change.Before!.DisplayName} {loss}.")),
+                .. plan.People.SelectMany(change => LossesOf(change, known).Select(loss => $"{change.Before!.DisplayName} {loss}.")),
                 .. from seat in plan.Seats
                    let loss = LossOf(seat)
                    where loss is not null
                    select $"{nameOf(seat.Member)} {loss} {Place(seat)}.",
             ],
             [.. plan.People.SelectMany(change => GainsOf(change).Select(gain => $"{change.After.DisplayName} {gain}."))],
-            [.. plan.People.Select(change => $"{change.After.DisplayName}: {string.Join("; ", DifferencesOf(change))}")],
+            [.. plan.People.Select(change => $"{change.After.DisplayName}: {string.Join("; ", DifferencesOf(change, known))}")],
             [
                 .. from seat in plan.Seats
                    where seat.After is not null
@@ -54,7 +57,7 @@ public sealed record RosterChanges(
             People(change => change.Before is { IsSuspended: true }, "reinstated"),
             People(change => change.Before is { } before && before with { IsSuspended = false } != change.After,
                 "with a changed name, office, city, duty or council"),
-            People(change => change.After.Body == LocalBody.Council && change.Before?.Body != LocalBody.Council, "put on a council"),
+            People(change => change.After.Body == LocalBody.Council && change.Before?.Seat != change.After.Seat, "put on a council"),
             People(change => change.Before is not null && change.IsNewAddress, "with a changed email address"),
             Seats(seat => seat.Before is null, "filled"),
             Seats(seat => seat.After is null, "vacated"),
@@ -62,7 +65,7 @@ public sealed record RosterChanges(
         ];
     }
 
-    private static IEnumerable<string> LossesOf(PersonChange change)
+    private static IEnumerable<string> LossesOf(PersonChange change, RosterKnown known)
     {
         if (change is not { Before: { } before, After: var after })
             yield break;
@@ -72,8 +75,8 @@ public sealed record RosterChanges(
             yield return "loses the name, and is shown by office alone";
         if (before.Home is not null && before.Home != after.Home)
             yield return $"is no longer an official of {before.City}";
-        if (before.Body is not null && before.Body != after.Body)
-            yield return $"no longer sits on “{before.Body}” in {before.City}";
+        if (before.Seat is { } seat && seat != after.Seat)
+            yield return $"no longer sits on {known.NameOf(seat)}";
         if (change is { IsNewAddress: true, EmailBefore: { } email })
             yield return $"can no longer sign in with {email}, is signed out, and will need new passkeys, calendar links and tokens";
     }
@@ -97,14 +100,17 @@ public sealed record RosterChanges(
         yield return $"is suspended now, and can sign in again{(keepsDuty ? $" with the duty {RosterWords.Of(duty)} and its rights" : "")}";
     }
 
-    private static IEnumerable<string> DifferencesOf(PersonChange change)
+    private static IEnumerable<string> DifferencesOf(PersonChange change, RosterKnown known)
     {
         if (change is not { Before: { } before, After: var after })
             return [$"new, {change.Email}{(change.After.Body is { } body ? $", on the {body}" : "")}"];
+        var (bodyWas, bodyNow) = (before.Seat, after.Seat) is ({ } left, { } taken) && left.City != taken.City
+            ? (known.NameOf(left), known.NameOf(taken))
+            : (before.Body, after.Body);
         (string What, string? Was, string? Now)[] parts =
         [
             ("name", before.Name, after.Name), ("office", before.Office, after.Office), ("city", before.City, after.City),
-            ("duty", RosterWords.Of(before.Duty), RosterWords.Of(after.Duty)), ("council or commission", before.Body, after.Body),
+            ("duty", RosterWords.Of(before.Duty), RosterWords.Of(after.Duty)), ("council or commission", bodyWas, bodyNow),
             ("email", change.EmailBefore, change.IsNewAddress ? change.Email : change.EmailBefore),
             ("account", before.IsSuspended ? "suspended" : "active", "active"),
         ];

@@ -201,8 +201,8 @@ internal sealed class RosterImport(
             change.WritesAddress && !change.Email!.Equals(emails.GetValueOrDefault(change.Member), StringComparison.OrdinalIgnoreCase);
 
         foreach (var change in plan.People)
-            if (now.GetValueOrDefault(change.Member) is not { } row || PersonState.Of(row) != change.After || row.Member == by.Member
-                || HasMovedOn(change))
+            if (now.GetValueOrDefault(change.Member) is not { } row || PersonState.Of(row) != change.After with { BodyCity = null }
+                || row.Member == by.Member || HasMovedOn(change))
                 return $"{now.GetValueOrDefault(change.Member)?.DisplayName ?? change.After.Office} has changed since the import. Undo reverses only what hasn’t changed; edit the rest by hand.";
         foreach (var some in plan.Seats.GroupBy(seat => seat.Group))
         {

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Rosters.Planning;
 /// <summary>Holds what a roster says of people against what the hub knows: what it would change, or what stands against it. Pure.</summary>
 internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
 {
-    private const string AnyOffice = "City official";
+    private const string AnyOffice = "City official", Yes = "yes", No = "no";
 
     public ImmutableArray<PersonChange> Changes(ImmutableArray<MatchedLine> lines)
     {
@@ -28,7 +28,7 @@ internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
     private PersonChange? ChangeOf(MemberId member, MatchedLine[] rows)
     {
         var (line, open) = (rows[0].Line, findings.Open);
-        var before = known.People.GetValueOrDefault(member) is { } row ? PersonState.Of(row) : null;
+        var before = known.StateOf(member);
         var emailBefore = known.Emails.GetValueOrDefault(member);
 
         var email = Agreed(rows, "email", one => one["email"]);
@@ -37,8 +37,7 @@ internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
         var (city, home) = CityOf(rows, before);
         var duty = DutyOf(line, Agreed(rows, "duty", one => one["duty"]), before);
         var after = new PersonState(name, office ?? "", city, duty, null) { HomeId = home };
-        var body = Agreed(rows, "body", one => one["body"]);
-        after = after with { Body = BodyOf(line, body ?? BodyByOffice(rows, before, after), before, after) };
+        after = WithSeat(member, rows, before, after);
 
         if (rows[0].Said.Has("office") && office is not { Length: <= MemberDecider.MaxNameLength })
             findings.Problem(line, "office", $"Enter an office, such as Mayor, of up to {MemberDecider.MaxNameLength} characters.");
@@ -109,6 +108,36 @@ internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
     }
 
     /// <summary>
+    /// The person with their council or commission. A cell that repeats the present one says no more than an empty cell, since an
+    /// export and the form for one person come filled in.
+    /// </summary>
+    private PersonState WithSeat(MemberId member, MatchedLine[] rows, PersonState? before, PersonState after)
+    {
+        var (line, said) = (rows[0].Line, Agreed(rows, "body", one => one["body"]));
+        if (before is not { Seat: { } seat } || (said is not null && !Names(said, seat.Name)))
+            return after with { Body = BodyOf(line, said ?? BodyByOffice(rows, before, after), after) };
+
+        var outcome = LocalSeat.After(seat, (before.Office, before.Home), (after.Office, after.Home));
+        var move = $"{before.DisplayName} becomes {(after with { Name = null }).DisplayName}.";
+        bool Confirms(string key, string text, string yes, string no) =>
+            findings.Ask(new($"{key}:{member}", $"{move} {text}", [new(Yes, yes), new(No, no)]), line) == Yes;
+        if (outcome == LocalSeatOutcome.Stays || (outcome == LocalSeatOutcome.Unclear
+            && Confirms("stays", $"Are they still on {known.NameOf(seat)}?", "Yes, the seat stays", "No, the seat ends")))
+            return after with { Body = seat.Name, BodyCity = seat.City == after.Home ? null : seat.City };
+
+        if (BodyByOffice(rows, before, after) is { } council)
+            return after with { Body = council };
+        if (said is null || after.Home is not { } home || home == before.Home || CouncilOffices.RulesOutSeat(after.Office))
+            return after;
+        return Confirms("sits", $"Are they now on {known.NameOf(seat with { City = home })}?", "Yes, they sit on it", "No, they don’t")
+            ? after with { Body = BodyOf(line, said, after) }
+            : after;
+    }
+
+    private static bool Names(string said, string body) =>
+        TypedName.AreSame(said, body) || new Matcher<string>(WordsOfBody, [(body, body)]).Sure(said) is not null;
+
+    /// <summary>
     /// What the office says where the file names no body. A file that has a column for it, such as an export, leaves alone someone whose
     /// office and city stay: staff may have taken them off the council.
     /// </summary>
@@ -117,22 +146,14 @@ internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
         if (known.Cities.Of(after.Home) is not { City: var city })
             return null;
         var isChanged = before is null or { IsSuspended: true, Body: null } || before.Office != after.Office || before.Home != after.Home;
-        if (CouncilOffices.Includes(after.Office, city))
-        {
-            var isListed = before?.Body is null && !rows[0].Said.Has("body") && rows.Any(row => row.Said.Gives("office"));
-            return isChanged || isListed ? LocalBody.Council : null;
-        }
-        if (isChanged && before?.Body == LocalBody.Council)
-            findings.Note("This person stays on the council, though the office is no council’s. To end that, type none as the council.",
-                rows[0].Line);
-        return null;
+        var isListed = before?.Body is null && !rows[0].Said.Has("body") && rows.Any(row => row.Said.Gives("office"));
+        return (isChanged || isListed) && CouncilOffices.Includes(after.Office, city) ? LocalBody.Council : null;
     }
 
-    private string? BodyOf(int line, string? said, PersonState? before, PersonState after)
+    private string? BodyOf(int line, string? body, PersonState after)
     {
-        var body = Kept(said, before?.Body);
-        if (body is null || (body == before?.Body && after.Home == before.Home))
-            return body;
+        if (body is null || RosterWords.IsNone(body))
+            return null;
         if (after.Home is not { } home)
         {
             findings.Problem(line, "body", "A council or commission needs a city. Name the city, or write none here.");

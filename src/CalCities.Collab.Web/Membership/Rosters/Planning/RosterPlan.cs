@@ -18,6 +18,13 @@ internal sealed record PersonState(string? Name, string Office, string? City, Du
     [JsonIgnore]
     public CityId? Home => Standing.HomeOf(HomeId, City);
 
+    /// <summary>The city of their council or commission, where that isn't their own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CityId? BodyCity { get; init; }
+
+    [JsonIgnore]
+    public LocalBody? Seat => Body is { } body && (BodyCity ?? Home) is { } city ? new(city, body) : null;
+
     [JsonIgnore]
     public string DisplayName => string.Join(", ", new[] { Name, Office, City }.OfType<string>());
 
@@ -29,6 +36,10 @@ internal sealed record PersonChange(int Line, MemberId Member, string? Email, st
 {
     [JsonIgnore]
     public bool IsNewAddress => Email is not null && !Email.Equals(EmailBefore, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>They have another office or city.</summary>
+    [JsonIgnore]
+    public bool HasMoved => Before is { } before && (before.Home != After.Home || !LocalSeat.IsSameOffice(before.Office, After.Office));
 
     /// <summary>A new address, or the same one with other capitals.</summary>
     [JsonIgnore]

@@ -25,7 +25,7 @@ public sealed record RosterPreview(
 /// <summary>Reads a file and holds it against what the hub knows now: sheet, columns, rows, whom they mean, and what changes.</summary>
 internal sealed class RosterPreviews(
     IGrainFactory grains, IAccountBook accounts, MemberQueries members, CityQueries cities, RecordQueries records, GroupQueries groups,
-    LiveTopics topics)
+    RosterQueries imports, LiveTopics topics)
 {
     /// <summary>Whole: each group that it names has the seats that it lists and no others.</summary>
     public async Task<RosterPreview> Of(
@@ -40,7 +40,10 @@ internal sealed class RosterPreviews(
         var known = await Known(lines, by, cancel);
         var matched = new RosterMatching(sheet, lines, known, findings).Match();
         known = await WithSeats(known, matched);
-        var (plan, changes) = Planned(matched, known, whole, findings);
+        var people = new RosterPeople(known, findings).Changes(matched);
+        if (findings.Open == 0 && people.Any(change => change.HasMoved))
+            known = await WithEveryGroup(known);
+        var (plan, changes) = Planned(matched, people, known, whole, findings);
 
         return new([.. findings.Problems.Select(table.Named)], [.. findings.Questions], [.. findings.Notes])
         {
@@ -54,9 +57,8 @@ internal sealed class RosterPreviews(
     }
 
     private static (RosterPlan, RosterChanges) Planned(
-        ImmutableArray<MatchedLine> lines, RosterKnown known, bool whole, RosterFindings findings)
+        ImmutableArray<MatchedLine> lines, ImmutableArray<PersonChange> people, RosterKnown known, bool whole, RosterFindings findings)
     {
-        var people = new RosterPeople(known, findings).Changes(lines);
         var rosters = new RosterSeats(lines, known, findings).Read();
         // Seats are counted only when every row is there.
         if (findings.Open > 0)
@@ -67,8 +69,11 @@ internal sealed class RosterPreviews(
         var plan = new RosterPlan(people, [.. rosters.SelectMany(roster => roster.Changes(whole, NameOf))]);
         if (findings.Open > 0)
             return (RosterPlan.None, RosterChanges.None);
-        var quorums = rosters.Select(roster => roster.Quorum(plan.Seats)).OfType<string>();
-        return (plan, RosterChanges.Of(plan, known, NameOf) with { Quorums = [.. quorums] });
+        (plan, var toReview) = new SeatReview(known, findings).Of(plan);
+        var unnamed = plan.Seats.Select(seat => (seat.Group, seat.Term)).Except(rosters.Select(roster => roster.Place))
+            .Select(place => new GroupRoster(known.Views[place.Group], place.Term, new(StringComparer.Ordinal), known, findings));
+        var quorums = rosters.Concat(unnamed).Select(roster => roster.Quorum(plan.Seats)).OfType<string>();
+        return (plan, RosterChanges.Of(plan, known, NameOf) with { Quorums = [.. quorums], ToReview = toReview });
     }
 
     private async Task<RosterKnown> Known(ImmutableArray<RosterLine> lines, Viewer by, CancellationToken cancel)
@@ -81,8 +86,18 @@ internal sealed class RosterPreviews(
         var held = await accounts.MembersOf(emails, cancel);
         var book = held.AddRange(await accounts.NewMembersOf([.. emails.Where(email => !held.ContainsKey(email))], cancel));
         var people = await members.Everyone(cancel);
+        var away = (await imports.DoubtfulSeats(cancel)).Where(one => one.Seat.City != people.GetValueOrDefault(one.Member)?.Home);
         return new(by, book, await accounts.EmailsOf([.. people.Keys], cancel), people,
-            new CityMatcher(await cities.All(cancel), await records.Names(cancel)), new GroupMatcher(await groups.All()));
+            new CityMatcher(await cities.All(cancel), await records.Names(cancel)), new GroupMatcher(await groups.All()))
+        {
+            BodyCities = away.ToImmutableDictionary(one => one.Member, one => one.Seat.City),
+        };
+    }
+
+    private async Task<RosterKnown> WithEveryGroup(RosterKnown known)
+    {
+        var unread = await Task.WhenAll((await groups.All()).Select(row => row.Group).Except(known.Views.Keys).Select(topics.ReadGroup));
+        return known with { Views = known.Views.AddRange(unread.Select(view => KeyValuePair.Create(view.Group, view))) };
     }
 
     private async Task<RosterKnown> WithSeats(RosterKnown known, ImmutableArray<MatchedLine> lines)

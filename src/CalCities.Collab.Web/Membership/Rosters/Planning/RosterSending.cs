@@ -38,18 +38,19 @@ internal sealed class RosterSending(IDoor door, IGrainFactory grains, string pre
             yield return ("join", new MemberCommand.Join(after.Office, after.City, after.Duty) { HomeId = after.HomeId });
         if (before is { IsSuspended: true } && !after.IsSuspended)
             yield return ("reinstate", new MemberCommand.Reinstate());
-        if (before is null ? after.Name is not null : Described(before) != Described(after))
+        // The preview has settled what becomes of a seat on a council, so the account isn't left to judge it again.
+        if (before is { Seat: { } seat } && Described(before) != Described(after))
+            yield return ("move", Described(after) with { KeepsBody = seat == after.Seat });
+        else if (before is null ? after.Name is not null : Described(before) != Described(after))
             yield return ("describe", Described(after));
-        if (BodyOf(before) != BodyOf(after))
-            yield return ("sit", BodyOf(after) is { } body ? new MemberCommand.Sit(body) : new MemberCommand.Rise());
+        if (before?.Seat != after.Seat)
+            yield return ("sit", after.Seat is { } body ? new MemberCommand.Sit(body) : new MemberCommand.Rise());
         if (after.IsSuspended && before is not { IsSuspended: true })
             yield return ("suspend", new MemberCommand.Suspend("The roster that brought this account in was taken back."));
     }
 
     private static MemberCommand.Describe Described(PersonState person) =>
         new(person.Name, person.Office, person.City, person.Duty) { HomeId = person.HomeId };
-
-    private static LocalBody? BodyOf(PersonState? person) => person is { Body: { } body, Home: { } home } ? new(home, body) : null;
 
     private async Task Person(string id, PersonChange change)
     {
