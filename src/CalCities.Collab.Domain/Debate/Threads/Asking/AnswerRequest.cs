@@ -57,7 +57,9 @@ public sealed record AnswerRequest(GroupQuestion Question, Byline By, DateOnly D
 
     /// <summary>Who is asked: the seats that vote.</summary>
     public static IEnumerable<MemberId> Asked(IReadOnlyDictionary<string, Held> seats) =>
-        seats.Where(seat => seat.Value.Counts || seat.Value.Role == Role.SeatedAlternate).Select(seat => new MemberId(seat.Key));
+        seats.Where(seat => IsAsked(seat.Value)).Select(seat => new MemberId(seat.Key));
+
+    public static bool IsAsked(Held seat) => seat.Counts || seat.Role == Role.SeatedAlternate;
 
     internal static ImmutableArray<AnswerRequest> Fold(ImmutableArray<AnswerRequest> requests, Recorded<ThreadEvent> recorded)
     {

@@ -27,6 +27,15 @@ public sealed record Drafting(Debater Debater, ThreadId Thread, ThreadHead Head,
     public static IEnumerable<StrawPoll> PollsOf(ThreadView view, bool soundingsAreOff) =>
         view.Polls.Where(poll => !poll.IsRemoved && (poll.Poll.Kind == PollKind.Dates || !soundingsAreOff));
 
+    /// <summary>Only those who take part in the group are sure to see its whole roster, so only they are told who votes.</summary>
+    public bool SeesWhoVotes => May(ThreadRights.Write);
+
+    /// <summary>How someone who answered is listed. An answer stays in the count when its seat ends.</summary>
+    public string NameOf(string member, Byline by) =>
+        SeesWhoVotes && !(Seats.GetValueOrDefault(member) is { } seat && AnswerRequest.IsAsked(seat))
+            ? $"{by.DisplayName} (no vote here now)"
+            : by.DisplayName;
+
     public bool May(Right right) => right.Allows(Debater.Viewer.Standing.To(Head.Group));
 
     /// <summary>The same for something that the owner wrote.</summary>
