@@ -85,6 +85,8 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
         await PressUnanswered(phone, "Yes");
         await phone.Page.Locator("button.me").ClickAsync();
         await Press(phone, "Sign out");
+        await Assertions.Expect(phone.Page.Locator("#unsent")).ToContainTextAsync("hasn’t reached the hub.");
+        await Press(phone, "Sign out anyway");
         await phone.Page.ArrivesAt("/signin$");
         await NothingIsKept(phone);
 

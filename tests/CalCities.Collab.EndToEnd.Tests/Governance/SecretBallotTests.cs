@@ -166,16 +166,19 @@ public sealed class SecretBallotTests(Chromium chromium)
         await Type(inspector, codes);
     }
 
-    /// <summary>Types sheets and sends them. A tab that goes to the background stores its drafts, so that is tried too.</summary>
+    /// <summary>A tab that goes to the background stores its drafts, so that is tried first.</summary>
+    private static Task<string> Stored(Visitor visitor) => visitor.Page.EvaluateAsync<string>("""
+        () => { document.dispatchEvent(new Event('visibilitychange')); return JSON.stringify([sessionStorage, localStorage]); }
+        """);
+
+    /// <summary>Types sheets and sends them.</summary>
     private static async Task Type(Visitor inspector, params string[] codes)
     {
         var fields = inspector.Page.GetByRole(AriaRole.Textbox, new() { Name = "sheet" });
         await Expect(fields).ToHaveCountAsync(codes.Length);
         foreach (var (place, code) in codes.Index())
             await fields.Nth(place).FillAsync(code);
-        var stored = await inspector.Page.EvaluateAsync<string>("""
-            () => { document.dispatchEvent(new Event('visibilitychange')); return JSON.stringify([sessionStorage, localStorage]); }
-            """);
+        var stored = await Stored(inspector);
         Assert.All(codes, code => Assert.DoesNotContain(code, stored, StringComparison.Ordinal));
         await fields.Last.PressAsync("Enter");
     }
@@ -199,7 +202,12 @@ public sealed class SecretBallotTests(Chromium chromium)
         await using var voter = await Enter(host, "ps-member-32", Election);
         await Press(voter, "Cast ballot");
         await Expect(voter.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Mark a candidate");
+        var stored = await Stored(voter);
         await voter.Page.Locator("[value=choice-1]").CheckAsync();
+        Assert.Equal(stored, await Stored(voter));
+        await voter.Page.Locator("button.me").ClickAsync();
+        await Press(voter, "Sign out");
+        await Press(voter, "Stay signed in");
         await voter.Page.EvaluateAsync("() => { WebSocket.prototype.send = () => { }; }");
         await Button(voter, "Cast ballot").PressAsync("Enter");
         await Expect(voter.Page.GetByText("It isn’t cast yet")).ToBeVisibleAsync();

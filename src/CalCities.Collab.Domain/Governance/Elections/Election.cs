@@ -81,6 +81,18 @@ public sealed record VotingRound(
     [Id(19)]
     public ImmutableArray<ElectiveOffice> Offices { get; init; } = [];
 
+    /// <summary>Set where it opened in a meeting.</summary>
+    [Id(20)]
+    public OpeningRoll? Roll { get; init; }
+
+    /// <summary>Set where it follows a meeting's vote for one of its offices.</summary>
+    [Id(21)]
+    public SecondVote? Second { get; init; }
+
+    /// <summary>Those who cast a ballot that was someone else's to cast at the opening.</summary>
+    [Id(22)]
+    public ImmutableArray<SeatVoter> LateVoters { get; init; } = [];
+
     /// <summary>The SHA-256 of a secret round's .bel file, in lowercase hexadecimal, once it is counted.</summary>
     public string? ArchiveHash => Secret?.Totals?.ArchiveHash;
 
@@ -92,16 +104,29 @@ public sealed record VotingRound(
 
     public ImmutableArray<Pile> PilesOf(Race race) => Piles[Races.TakeWhile(one => one.Office != race.Office).Count()];
 
+    /// <summary>A second vote takes ballots for its first minutes, even if the meeting adjourns.</summary>
+    public bool IsHeldOpen(DateTimeOffset now) => now < Second?.Until;
+
+    internal SeatVoter VoterAtOpening(string elector) =>
+        Roll?.Alternates.FirstOrDefault(one => one.Elector == elector) ?? new(elector, null);
+
+    /// <summary>Who cast the elector's ballot; null if there is none.</summary>
+    internal SeatVoter? VoterOf(string elector)
+    {
+        if (Ballots.TryGetValue(elector, out var open))
+            return new(elector, open.Alternate);
+        return Secret?.Ballots.GetValueOrDefault(elector) is { } secret ? new(elector, secret.Alternate) : null;
+    }
+
     internal VotingRound With(ElectionEvent.BallotCast ballot)
     {
         var ballots = Ballots.SetItem(ballot.Elector, ballot);
-        return this with { Ballots = ballots, Waiting = Waiting.Remove(ballot.Elector), Returned = ballots.Count };
+        return Noting(new(ballot.Elector, ballot.Alternate)) with { Ballots = ballots, Returned = ballots.Count };
     }
 
-    internal VotingRound With(ElectionEvent.SecretBallotCast ballot) => this with
+    internal VotingRound With(ElectionEvent.SecretBallotCast ballot) => Noting(new(ballot.Elector, ballot.Alternate)) with
     {
         Secret = Secret! with { Ballots = Secret.Ballots.Add(ballot.Elector, ballot) },
-        Waiting = Waiting.Remove(ballot.Elector),
         Returned = Returned + 1,
     };
 
@@ -113,6 +138,12 @@ public sealed record VotingRound(
         Secret = Secret?.Closed(),
         Piles = papers.IsEmpty && Secret is null ? [.. Races.Select((_, race) => Piled(race))] : papers,
         Returned = papers.IsEmpty ? Returned : papers.Max(piles => piles.Sum(pile => pile.Count)),
+    };
+
+    private VotingRound Noting(SeatVoter voter) => this with
+    {
+        Waiting = Waiting.Remove(voter.Elector),
+        LateVoters = voter == VoterAtOpening(voter.Elector) || LateVoters.Contains(voter) ? LateVoters : LateVoters.Add(voter),
     };
 
     /// <summary>Sorted by what they say: in the order of electors they would tell who cast them.</summary>
@@ -299,6 +330,8 @@ public sealed record Election(
         return new(e.Round, RoundState.Open, e.Closes, electors, e.Races, electors, None<ElectionEvent.BallotCast>())
         {
             Offices = Plan!.Question is null ? [.. e.Races.Select(race => OfficeOf(race.Office).AsElective())] : [],
+            Roll = e.Roll ?? (Plan.Meeting is { } meeting ? new(meeting, 0, []) : null),
+            Second = e.Second,
             Secret = Inspectors.IsEmpty ? null : new([.. Inspectors.Select(one => one.Key!)], None<ElectionEvent.SecretBallotCast>())
             {
                 Title = Plan.Title,

@@ -11,7 +11,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
 
     public static Election Initial => Election.Unplanned;
 
-    public static int FoldVersion => 4;
+    public static int FoldVersion => 5;
 
     public static Decision<ElectionEvent> Decide(Election state, ElectionCommand command, Circumstances given)
     {
@@ -44,14 +44,15 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.Remind => RoundRules.WhenDue(state, command, given),
             ElectionCommand.Close c => RoundRules.Close(state, c, given),
             ElectionCommand.MoveClose c => RoundRules.MoveClose(state, c, line, given.Time),
-            ElectionCommand.EnterPapers c => RoundRules.EnterPapers(state, c),
+            ElectionCommand.EnterPapers c => RoundRules.EnterPapers(state, c, given),
             ElectionCommand.VoidRound c => RoundRules.Void(state, c, by.Member, line),
             ElectionCommand.EnterLot c => ResultRules.EnterLot(state, c, line),
             ElectionCommand.Declare c => ResultRules.Declare(state, c, line),
             ElectionCommand.EndEarly => state.Current is null ? ResultRules.Finished(state) : ElectionRefusals.Changed,
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
-        if (decision.Events is [var step, ..] && OfficeRules.Against(state, step, given) is { } unfair)
+        if (decision.Events is [var step, ..]
+            && (OfficeRules.Against(state, step, given) ?? SecondVoteRules.AgainstBypassing(state, step, given)) is { } unfair)
             return unfair;
         return StepsInMeeting.Reported(state, decision);
     }

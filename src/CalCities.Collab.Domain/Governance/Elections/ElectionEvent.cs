@@ -32,7 +32,15 @@ public abstract record ElectionEvent
     /// <param name="Electors">Ids of members, or of cities.</param>
     [GenerateSerializer, Immutable, Alias("elections.opened.v1")]
     public sealed record Opened(int Round, DateTimeOffset? Closes, ImmutableArray<string> Electors, ImmutableArray<Race> Races, Byline By)
-        : ElectionEvent;
+        : ElectionEvent
+    {
+        /// <summary>Set in a meeting.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OpeningRoll? Roll { get; init; }
+
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public SecondVote? Second { get; init; }
+    }
 
     /// <summary>It takes the place of the elector's earlier ballot in that round.</summary>
     [GenerateSerializer, Immutable, Alias("elections.ballot-cast.v1")]
@@ -41,6 +49,10 @@ public abstract record ElectionEvent
         /// <summary>Set where an alternate cast it.</summary>
         [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public MemberId? Alternate { get; init; }
+
+        /// <summary>Set where it replaces the ballot of an alternate who didn't cast this one.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MemberId? Replaces { get; init; }
     }
 
     /// <summary>It replaces that inspector's earlier key. Both who hold its sheet have to pass the trial again.</summary>

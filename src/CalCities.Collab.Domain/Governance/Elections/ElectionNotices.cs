@@ -29,6 +29,11 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
     public static readonly NoticeType Changed = Finished with { Name = "election-changed" };
 
+    /// <summary>Unlike the call to vote, it stays in the inbox after the close.</summary>
+    public static readonly NoticeType Repeated = Opened with { Name = "election-second-vote" };
+
+    public static readonly NoticeType InYourName = Opened with { Name = "election-in-your-name" };
+
     private const string Nominate = "nominate", Vote = "vote", Declare = "declare", Keys = "keys", Count = "count";
 
     public static int Version => 2;
@@ -36,11 +41,11 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
     public static IEnumerable<NoticeAction> When(Recorded<ElectionEvent> recorded, Election view) => new Teller(recorded, view).Actions();
 
     /// <summary>In a division, all of a city's officials are told: its council decides, and its clerk enters the vote.</summary>
-    private static IEnumerable<Audience> VotersOf(ElectionPlan plan, VotingRound round)
+    private static IEnumerable<Audience> VotersOf(ElectionPlan plan, IEnumerable<string> electors)
     {
         if (!plan.ByCity)
-            return [Audience.Of(round.Waiting.Select(member => new MemberId(member)))];
-        var cities = round.Waiting.Select(Audience (city) => Audiences.OfficialsOf(new CityId(city)));
+            return [Audience.Of(electors.Select(member => new MemberId(member)))];
+        var cities = electors.Select(Audience (city) => Audiences.OfficialsOf(new CityId(city)));
         return plan.Group == GroupId.Assembly ? cities.Select(officials => officials.Among(Audiences.SeatsOf(plan.Group))) : cities;
     }
 
@@ -53,14 +58,17 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
         {
             ElectionEvent.Planned => [.. AskForKeys(), .. AskForNominations()],
             ElectionEvent.Nominated e => [AskNominee(e)],
-            ElectionEvent.Accepted e => [new Retract(subject, KeyOfNominee(e.Nominee))],
-            ElectionEvent.Withdrawn e => [new Retract(subject, KeyOfNominee(e.Nominee))],
-            ElectionEvent.Opened => [new Retract(subject, Nominate), .. AskToVote($"Voting is open: “{plan.Title}”.")],
+            ElectionEvent.Accepted e => Answered(e.Nominee, "accepted"),
+            ElectionEvent.Withdrawn e => Answered(e.Nominee, "withdrawn"),
+            ElectionEvent.Opened e =>
+                [new Retract(subject, Nominate), .. Announce(e.Second), .. AskToVote($"Voting is open: “{plan.Title}”.")],
+            ElectionEvent.BallotCast e => [.. TellHolder(e.Elector, e.Alternate, e.By), .. TellReplaced(e)],
             ElectionEvent.Reminded => AskToVote($"You haven’t voted yet: “{plan.Title}”."),
             ElectionEvent.CloseMoved => [new Retract(subject, Vote), .. AskToVote($"“{plan.Title}” has a new closing time.")],
             ElectionEvent.KeyMade e => AskForTrials(e.Place),
             ElectionEvent.TrialPassed e => [new Retract(subject, Keys, Audience.Of(plan.Inspectors[e.Place]))],
-            ElectionEvent.SecretBallotCast e when recorded.Actor.Member is { } voter => [Receipt(voter, e.Tracker)],
+            ElectionEvent.SecretBallotCast e when recorded.Actor.Member is { } voter =>
+                [Receipt(voter, e.Tracker), .. TellHolder(e.Elector, e.Alternate, e.By)],
             ElectionEvent.Closed when plan.IsSecret && SecretRules.AgainstCounting(plan, view.Current) is null =>
             [
                 new Retract(subject, Vote),
@@ -89,12 +97,60 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
                     e.Reason),
             ],
             ElectionEvent.Finished e =>
-                [new Retract(subject, Nominate), TellGroup(Finished, $"“{plan.Title}” has ended.", e.Report), .. AskToDestroySheets()],
+                [new Retract(subject, Nominate), TellGroup(Finished, HasEnded(), e.Report), .. AskToDestroySheets()],
             ElectionEvent.TermMoved => [TellGroup(Changed, $"The term in “{plan.Title}” was corrected.", view.Corrections[^1])],
             _ => [],
         };
 
         private static string KeyOfNominee(int nominee) => FormattableString.Invariant($"{Nominate}/{nominee}");
+
+        private string HasEnded() =>
+            $"“{plan.Title}” has ended.{(ResultRules.ReplacesVote(view) ? " A second vote has replaced the earlier one." : "")}";
+
+        /// <summary>The clerk and league staff can answer for a nominee.</summary>
+        private IEnumerable<NoticeAction> Answered(int number, string how)
+        {
+            yield return new Retract(subject, KeyOfNominee(number));
+            var nominee = view.Find(number)!.Member;
+            if (recorded.Actor.Member is not { } by || by == nominee)
+                yield break;
+            var sentence = $"Your nomination in “{plan.Title}” was {how} for you by the clerk or league staff.";
+            yield return new Tell(Audience.Of(nominee), About(InYourName, sentence, "If you didn’t ask for that, tell the group’s chair."));
+        }
+
+        private IEnumerable<NoticeAction> Announce(SecondVote? second)
+        {
+            if (second is null)
+                return [];
+            var sentence = $"{(second.IsRunoff ? "Another round" : "A second vote")} was opened in “{plan.Title}”.";
+            var keeps = About(Repeated, sentence, "You could vote in the earlier one, so you can in this one, whatever the roll says. "
+                + $"It waits for your {(plan.OnPaper ? "paper " : "")}ballot until {California.Appointment(second.Until)}.");
+            var gone = About(Repeated, sentence, "You had checked out, so it doesn’t wait for you.");
+            return [.. To(second.Voters(), keeps), .. To(second.CheckedOut, gone)];
+
+            IEnumerable<Tell> To(IEnumerable<SeatVoter> voters, Notice notice) =>
+                VotersOf(plan, voters.Where(voter => voter.Alternate is null).Select(voter => voter.Elector))
+                    .Append(Audience.Of(voters.Select(voter => voter.Alternate).OfType<MemberId>()))
+                    .Where(audience => !audience.IsNobody).Select(audience => new Tell(audience, notice) { IncludesActor = true });
+        }
+
+        /// <summary>No officer can enter a member's ballot, but one can give her seat to an alternate, who then can.</summary>
+        private IEnumerable<NoticeAction> TellHolder(string elector, MemberId? alternate, Byline by)
+        {
+            if (alternate is null)
+                return [];
+            var sentence = $"{by.DisplayName} cast your {(plan.ByCity ? "city’s" : "seat’s")} ballot in “{plan.Title}”, as an alternate.";
+            var notice = About(InYourName, sentence, "It takes the place of any earlier one. If that isn’t right, tell the clerk at once.");
+            return VotersOf(plan, [elector]).Select(holder => new Tell(holder, notice));
+        }
+
+        private IEnumerable<NoticeAction> TellReplaced(ElectionEvent.BallotCast e)
+        {
+            if (e.Replaces is not { } alternate)
+                yield break;
+            var sentence = $"{e.By.DisplayName} replaced the ballot that you cast as an alternate in “{plan.Title}”.";
+            yield return new Tell(Audience.Of(alternate), About(InYourName, sentence));
+        }
 
         private Tell AskNominee(ElectionEvent.Nominated e)
         {
@@ -174,7 +230,9 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             var round = view.Rounds[^1];
             var until = round.Closes is { } closes ? $"Vote by {California.Appointment(closes)}. " : "";
             var notice = About(Opened, sentence, until + plan.Terms) with { Key = Vote, Due = round.Closes };
-            return VotersOf(plan, round).Select(voters => new Tell(voters, notice) { IncludesActor = true });
+            var alternates = (round.Second?.Alternates ?? []).Where(one => round.Waiting.Contains(one.Elector));
+            return VotersOf(plan, round.Waiting).Concat(alternates.Select(one => Audience.Of(one.Alternate)))
+                .Select(voters => new Tell(voters, notice) { IncludesActor = true });
         }
     }
 }

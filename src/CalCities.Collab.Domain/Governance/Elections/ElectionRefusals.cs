@@ -69,6 +69,16 @@ public static class ElectionRefusals
         "Mark only candidates on this ballot, each once, and no more than it allows.");
     public static readonly Refusal Final = new("Final", "Your answer is recorded, and the law doesn’t let you change it.");
     public static readonly Refusal NotYet = new("NotYet", "Voting stays open until its closing time, unless all who can have voted.");
+    public static readonly Refusal HeldOpen = new("HeldOpen",
+        $"A second vote stays open for {SecondVoteRules.LeastMinutes} minutes, unless all who could vote in the first have voted or have "
+        + "checked themselves out. Wait, or remind them.");
+    public static readonly Refusal JustVotedOn = new("JustVotedOn",
+        "A meeting has just voted on that office, so it takes a second vote under that title. Open one, or plan another election.");
+    public static readonly Refusal OtherVoters = new("OtherVoters",
+        "A second vote for an office needs the same voters as the first: members again, or cities again. Correct the plan.");
+    public static readonly Refusal VoteIsKept = new("VoteIsKept",
+        "This seat’s member, or the alternate who had it in the first vote, comes first. You can vote if they don’t, "
+        + $"in a secret vote once they check out or {SecondVoteRules.LeastMinutes} minutes have passed.");
     public static readonly Refusal BadPapers = new("BadPapers",
         "Enter each race’s ballots, with its candidates only, and no more ballots than there are voters.");
     public static readonly Refusal NoQuorum = new("NoQuorum", "Too few ballots came back. Void this round, and open another.");

@@ -94,7 +94,22 @@ public sealed class ElectionRights : IRights
         return role is Role.Member or Role.Chair or Role.ViceChair ? member.Value : null;
     }
 
+    /// <summary>The same in a round. In a second vote, whoever could cast a ballot in the first comes before what the roll says.</summary>
+    public static string? ElectorOf(
+        MemberId member, Standing standing, ElectionPlan plan, ImmutableList<HandedVote> handed, VotingRound? round)
+    {
+        if (round?.Second is not { } second)
+            return ElectorOf(member, standing, plan, handed);
+        if (AsAlternate(member, standing, plan, round) is not null
+            && second.Alternates.FirstOrDefault(one => one.Alternate == member) is { } kept)
+            return kept.Elector;
+        return ElectorOf(member, standing, plan, []) is { } own && second.HasHolder(own) ? own : ElectorOf(member, standing, plan, handed);
+    }
+
     /// <summary>The member, if they are an alternate. A ballot notes that, so that they see it again.</summary>
-    internal static MemberId? AsAlternate(MemberId member, Standing standing, ElectionPlan plan) =>
-        plan.Meeting is not null && VoteAsAlternate.Allows(standing.To(plan.Group)) ? member : null;
+    public static MemberId? AsAlternate(MemberId member, Standing standing, ElectionPlan plan, VotingRound round)
+    {
+        var hasAlternates = (round.Roll is not null || round.Second is not null) && (!plan.ByCity || plan.Group == GroupId.Assembly);
+        return hasAlternates && VoteAsAlternate.Allows(standing.To(plan.Group)) ? member : null;
+    }
 }

@@ -30,6 +30,7 @@ public sealed class ElectionSight : ISight<Election, ElectionEvent>
         {
             Ballots = Only(own, round.Ballots),
             Secret = round.Secret is { } secret ? secret with { Ballots = Only(own, secret.Ballots) } : null,
+            LateVoters = [],
             Waiting = SeesWhoIsWaiting(viewer, view) ? round.Waiting : round.Waiting.Clear(),
         };
     }
@@ -42,7 +43,7 @@ public sealed class ElectionSight : ISight<Election, ElectionEvent>
 
     private static string? CastAsAlternate(Viewer viewer, Election view, VotingRound round)
     {
-        if (ElectionRights.AsAlternate(viewer.Member, viewer.Standing, view.Plan!) is not { } alternate)
+        if (ElectionRights.AsAlternate(viewer.Member, viewer.Standing, view.Plan!, round) is not { } alternate)
             return null;
         return round.Ballots.Values.FirstOrDefault(ballot => ballot.Alternate == alternate)?.Elector
             ?? round.Secret?.Ballots.Values.FirstOrDefault(ballot => ballot.Alternate == alternate)?.Elector;

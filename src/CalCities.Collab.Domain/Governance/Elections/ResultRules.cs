@@ -9,6 +9,8 @@ namespace CalCities.Collab.Elections;
 /// <summary>Lots, and declaring who is elected or whether a question carried.</summary>
 public static class ResultRules
 {
+    private const string SecondVoteDecided = "This was decided in a second vote, which takes the place of an earlier one.";
+
     /// <summary>A closed round's result in sentences, one for each race.</summary>
     public static ImmutableArray<string> Report(Election state, VotingRound round) =>
         state.Plan!.Question is null ? [.. round.Races.Select(race => Outcome(state, round, race))] : [Answer(state.Plan, round)];
@@ -109,9 +111,13 @@ public static class ResultRules
         var outcome = voted.Count + elected.Count > 0
             ? voted.SelectMany(result => result.Report).Concat(unopposed).Concat(vacant)
             : [state.Rounds.IsEmpty ? "Canceled before anything was decided." : "Ended without a decision after the vote was voided."];
-        var report = string.Join('\n', outcome.Concat(voided));
+        var report = string.Join('\n', outcome.Concat(ReplacesVote(state) ? [SecondVoteDecided] : []).Concat(voided));
         return new ElectionEvent.Finished(plan.Group, plan.Meeting, Winners(state), plan.TermBegins, report);
     }
+
+    /// <summary>Someone was elected in a round that repeated a meeting's vote.</summary>
+    internal static bool ReplacesVote(Election state) => state.Rounds.Any(round => round.Second is { IsRunoff: false })
+        && state.Rounds.Any(round => round is { Second: not null, Result.Elected.IsEmpty: false });
 
     internal static string Unopposed(Election state, Nominee nominee) =>
         $"{state.OfficeOf(nominee.Office).Title}: {nominee.Name} was elected without opposition.";

@@ -35,12 +35,23 @@ public static class RoundRules
             return ElectionRefusals.BadDeadline;
         if (given.Fact<GroupFact>(plan.Group.Stream) is not { HasEnded: false } group)
             return ElectionRefusals.NoSuchElection;
-        var electors = ElectorsOf(plan, group, c.Electors);
+        var earlier = SecondVoteRules.Before(state, races, given);
+        if (earlier.Exists(vote => vote.ByCity != plan.ByCity))
+            return ElectionRefusals.OtherVoters;
+        var second = SecondVoteRules.After(earlier, state, given);
+        if (c.Closes < second?.Until)
+            return ElectionRefusals.HeldOpen;
+        var keeping = second?.Voters().Select(voter => voter.Elector) ?? [];
+        var electors = ElectorsOf(plan, group, keeping.Concat(c.Electors.IsDefault ? [] : c.Electors));
         if (electors.Length < plan.Quorum || electors.Length > ElectionPlan.MaxElectors)
             return ElectionRefusals.BadQuorum;
         if (plan.IsSecret && SecretRules.AgainstOpening(state, races[0], electors.Length) is { } refusal)
             return refusal;
-        return new ElectionEvent.Opened(c.Round, c.Closes, electors, races, by);
+        return new ElectionEvent.Opened(c.Round, c.Closes, electors, races, by)
+        {
+            Roll = SecondVoteRules.RollOf(plan, electors, given),
+            Second = second,
+        };
     }
 
     internal static Decision<ElectionEvent> Cast(Election state, ElectionCommand.Cast c, Actor.Person by, Circumstances given)
@@ -57,14 +68,19 @@ public static class RoundRules
         if (c.Marks.IsDefault || c.Marks.Length != round.Races.Length || !round.Races.Zip(c.Marks).All(one => Fits(one.First, one.Second))
             || (plan.IsConsent && c.Marks[0].IsEmpty))
             return ElectionRefusals.BadBallot;
+        var alternate = ElectionRights.AsAlternate(by.Member, by.Standing, plan, round);
+        if (SecondVoteRules.MustYield(plan, round, new(elector, alternate), given))
+            return ElectionRefusals.VoteIsKept;
         var before = round.Ballots.GetValueOrDefault(elector);
-        if (before is not null && before.Marks.Zip(c.Marks).All(pair => pair.First.SequenceEqual(pair.Second)))
+        if (before is not null && before.Alternate == alternate
+            && before.Marks.Zip(c.Marks).All(pair => pair.First.SequenceEqual(pair.Second)))
             return ElectionDecider.Unchanged;
         if (before is not null && plan.Question is not null)
             return ElectionRefusals.Final;
         var cast = new ElectionEvent.BallotCast(c.Round, elector, c.Marks, Byline.Of(by.Standing, plan.Group))
         {
-            Alternate = ElectionRights.AsAlternate(by.Member, by.Standing, plan),
+            Alternate = alternate,
+            Replaces = before?.Alternate == alternate ? null : before?.Alternate,
         };
         var isLastConsent = plan.IsConsent && round.Waiting.Count == 1;
         return isLastConsent ? Decision<ElectionEvent>.Accept(cast, new ElectionEvent.Closed(c.Round, [])) : cast;
@@ -74,7 +90,7 @@ public static class RoundRules
     internal static string? ElectorOf(ElectionPlan plan, VotingRound round, Actor.Person by, CityId? city, Circumstances given)
     {
         var meeting = plan.Meeting is { } id ? given.Fact<MeetingFact>(id.Stream) : null;
-        var elector = ElectionRights.ElectorOf(by.Member, by.Standing, plan, meeting?.HandedVotes ?? []);
+        var elector = ElectionRights.ElectorOf(by.Member, by.Standing, plan, meeting?.HandedVotes ?? [], round);
         if (elector is null || !round.Electors.Contains(elector))
             return null;
         return !plan.ByCity || (city?.Value == elector && HasVote(given.Fact<CityFact>(city.Value.Stream), plan)) ? elector : null;
@@ -97,6 +113,9 @@ public static class RoundRules
         if (state.Current is { State: RoundState.Open } round && given.Time < round.Closes
             && !round.Waiting.All(elector => HasLostVote(elector, state.Plan, given)))
             return ElectionRefusals.NotYet;
+        if (state.Current is { State: RoundState.Open } held && held.Number == c.Round
+            && SecondVoteRules.Awaited(state.Plan, held, given).Any(elector => !HasLostVote(elector, state.Plan, given)))
+            return ElectionRefusals.HeldOpen;
         return WhenDue(state, c, given);
     }
 
@@ -111,16 +130,20 @@ public static class RoundRules
             return ElectionRefusals.BadDeadline;
         if (c.Closes < round.Closes && c.Closes - now < LeastNotice)
             return ElectionRefusals.TooSoon;
+        if (round.IsHeldOpen(c.Closes))
+            return ElectionRefusals.HeldOpen;
         return new ElectionEvent.CloseMoved(c.Round, c.Closes, by);
     }
 
-    internal static Decision<ElectionEvent> EnterPapers(Election state, ElectionCommand.EnterPapers c)
+    internal static Decision<ElectionEvent> EnterPapers(Election state, ElectionCommand.EnterPapers c, Circumstances given)
     {
         if (state.Current is not { State: RoundState.Open } round || round.Number != c.Round || !state.Plan!.OnPaper)
             return ElectionRefusals.Changed;
         if (c.Piles.IsDefault || c.Piles.Length != round.Races.Length
             || !round.Races.Zip(c.Piles).All(one => Fit(one.First, one.Second, round.Electors.Count)))
             return ElectionRefusals.BadPapers;
+        if (SecondVoteRules.AwaitsPapers(state.Plan, round, c.Piles.Min(piles => piles.Sum(pile => pile.Count)), given))
+            return ElectionRefusals.HeldOpen;
         return new ElectionEvent.Closed(c.Round, c.Piles);
     }
 
@@ -147,9 +170,9 @@ public static class RoundRules
     /// A command can't read the facts of a division's 86 cities, so the officer's page lists them and each ballot checks its own. The same
     /// goes for who is present in a meeting.
     /// </summary>
-    private static ImmutableArray<string> ElectorsOf(ElectionPlan plan, GroupFact group, ImmutableArray<string> listed)
+    private static ImmutableArray<string> ElectorsOf(ElectionPlan plan, GroupFact group, IEnumerable<string> listed)
     {
-        var named = (listed.IsDefault ? [] : listed).Where(id => StreamId.TryParse($"city/{id}", out _)).ToHashSet(StringComparer.Ordinal);
+        var named = listed.Where(id => StreamId.TryParse($"city/{id}", out _)).ToHashSet(StringComparer.Ordinal);
         if (plan.ByCity)
             return [.. named.Order(StringComparer.Ordinal)];
         var holders = group.Seats.Where(seat => seat.Value.Counts).Select(seat => seat.Key);

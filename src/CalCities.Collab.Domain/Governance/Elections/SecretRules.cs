@@ -91,6 +91,9 @@ public static class SecretRules
             return SecretRefusals.NotSecret;
         if (secret.Ballots.ContainsKey(elector))
             return SecretRefusals.FirstBallotStands;
+        var alternate = ElectionRights.AsAlternate(by.Member, by.Standing, state.Plan!, round);
+        if (SecondVoteRules.MustYield(state.Plan!, round, new(elector, alternate), given))
+            return ElectionRefusals.VoteIsKept;
         if (c.Ballot.Length > MaxLength)
             return SecretRefusals.TooLarge;
         if (ballot is null)
@@ -100,7 +103,7 @@ public static class SecretRules
         return new ElectionEvent.SecretBallotCast(
             c.Round, elector, ballot.File, ballot.Tracker, ballot.Credential, Byline.Of(by.Standing, state.Plan!.Group))
         {
-            Alternate = ElectionRights.AsAlternate(by.Member, by.Standing, state.Plan),
+            Alternate = alternate,
         };
     }
 

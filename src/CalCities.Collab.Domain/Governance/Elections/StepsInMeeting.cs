@@ -7,11 +7,13 @@ namespace CalCities.Collab.Elections;
 /// <summary>An election that is held in a meeting happens while that sits, and its minutes get each step as it is taken.</summary>
 internal static class StepsInMeeting
 {
-    /// <summary>Only a closing time keeps the polls open after the meeting.</summary>
+    /// <summary>Only a closing time, or the first minutes of a second vote, keep the polls open after the meeting.</summary>
     public static Refusal? Against(Election state, ElectionCommand command, Circumstances given)
     {
         var meeting = state.Plan?.Meeting is { } id ? given.Fact<MeetingFact>(id.Stream) : null;
         var isBallot = command is ElectionCommand.Cast or ElectionCommand.CastSecret && state.Current is { State: RoundState.Open };
+        if (isBallot && state.Current!.IsHeldOpen(given.Time))
+            return null;
         if (meeting is { IsNotBegun: true } && (isBallot || command is ElectionCommand.Declare or ElectionCommand.Acclaim))
             return ElectionRefusals.NotInSession;
         return isBallot && meeting is { HasEnded: true } && state.Current!.Closes is null ? ElectionRefusals.MeetingIsOver : null;
@@ -27,7 +29,8 @@ internal static class StepsInMeeting
 
     private static string? WordsOf(Election state, ElectionEvent step) => step switch
     {
-        ElectionEvent.Opened e => Invariant($"Voting opened in round {e.Round}, with {e.Electors.Length} who may vote."),
+        ElectionEvent.Opened e => Invariant($"Voting opened in round {e.Round}, with {e.Electors.Length} who may vote.")
+            + (e.Second is { IsRunoff: false } ? " It is a second vote, open to those who could vote in the first." : ""),
         ElectionEvent.Acclaimed e => string.Join(' ', e.Nominees.Select(number => ResultRules.Unopposed(state, state.Find(number)!))),
         ElectionEvent.Declared e => string.Join(' ', e.Report),
         ElectionEvent.Voided e => Invariant($"Round {e.Round} was voided: {e.Reason}"),

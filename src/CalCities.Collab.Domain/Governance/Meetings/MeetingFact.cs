@@ -11,6 +11,9 @@ namespace CalCities.Collab.Meetings;
 [GenerateSerializer, Immutable, Alias("meetings.fact")]
 public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Starts, bool IsNoticed, bool HasEnded, string? Subject) : Fact
 {
+    /// <summary>A command is given at most 64 facts.</summary>
+    private const int MaxApproves = 50;
+
     /// <summary>Whether someone of this standing may see a group's meetings.</summary>
     public static bool MayBeSeenBy(Standing standing, GroupId group) => MeetingRights.See.Allows(standing.To(group));
 
@@ -77,7 +80,19 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(200)]
     public bool HasQuorum { get; init; }
 
-    public override ImmutableArray<StreamId> Parents() => [Group.Stream, LetterheadId.League.Stream];
+    [Id(201)]
+    public RollMoves Moves { get; init; } = RollMoves.None;
+
+    /// <summary>When it was called to order; null until it has adjourned.</summary>
+    [Id(202)]
+    public DateTimeOffset? Held { get; init; }
+
+    /// <summary>The meetings whose minutes are on its agenda.</summary>
+    [Id(203)]
+    public ImmutableArray<MeetingId> Approves { get; init; } = [];
+
+    public override ImmutableArray<StreamId> Parents() =>
+        [Group.Stream, LetterheadId.League.Stream, .. Approves.Take(MaxApproves).Select(meeting => meeting.Stream)];
 
     internal static MeetingFact Of(Meeting meeting)
     {
@@ -101,8 +116,14 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             IsNotBegun = meeting is Meeting.Planned or Meeting.Cancelled || session?.Phase == Phase.RollOpen,
             BeganEarly = (session ?? (meeting as Meeting.Adjourned)?.Session)?.Business.BeganEarly,
             HasQuorum = session is { HasQuorum: true },
+            Moves = RollMoves.In(meeting),
+            Held = meeting is Meeting.Adjourned ? HeldAt(meeting.Journal) : null,
+            Approves = [.. plan.Items.Select(item => item.Text.Recommends?.Approves).OfType<MeetingId>().Distinct()],
             IsCancelled = meeting is Meeting.Cancelled,
             Adopted = (session ?? (meeting as Meeting.Adjourned)?.Session) is { } held ? Advice.Of(plan, held) : [],
         };
     }
+
+    private static DateTimeOffset? HeldAt(Journal journal) =>
+        Facts.PlaceOfCall([.. journal.Steps]) is >= 0 and var place ? Facts.TimeOf(journal.Steps, place) : null;
 }

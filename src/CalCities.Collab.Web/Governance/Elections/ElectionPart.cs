@@ -33,9 +33,6 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     /// <summary>The meeting in which it is held has adjourned.</summary>
     public bool IsMeetingOver { get; init; }
 
-    /// <summary>Whose vote the viewer casts now.</summary>
-    public string? Elector => ElectionRights.ElectorOf(Viewer.Member, Viewer.Standing, Election.Plan!, HandedVotes);
-
     /// <summary>They could run it if they weren't a candidate.</summary>
     public bool MayPlan => ElectionRights.MayPlan(Viewer.Member, Viewer.Standing, Election.Plan!.Group, Group?.Officers() ?? []);
 
@@ -64,4 +61,8 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     public string PlanAddress => $"/groups/{Election.Plan!.Group}/election?edit={Id}";
 
     public bool MayHoldKey => ElectionRights.MayHoldKey(Viewer.Member, Viewer.Standing, Election.Plan!);
+
+    /// <summary>Whose vote the viewer casts in a round.</summary>
+    public string? ElectorIn(VotingRound round) =>
+        ElectionRights.ElectorOf(Viewer.Member, Viewer.Standing, Election.Plan!, HandedVotes, round);
 }

@@ -6,7 +6,7 @@ using CalCities.Collab.Today;
 namespace CalCities.Collab.Elections;
 
 /// <summary>A nomination to answer, a ballot to cast, a count to open, and a result to declare.</summary>
-internal sealed class ElectionToDos(ElectionQueries elections) : IToDoSource
+internal sealed class ElectionToDos(ElectionQueries elections, TimeProvider clock) : IToDoSource
 {
     public async IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page)
     {
@@ -39,14 +39,14 @@ internal sealed class ElectionToDos(ElectionQueries elections) : IToDoSource
         return Step(about, $"nominee/{own.Number}", "you are nominated", "Answer");
     }
 
-    private static async Task<ToDo?> Ballot(Viewer viewer, IWatching page, ElectionPlan plan, VotingRound round, ToDo about)
+    private async Task<ToDo?> Ballot(Viewer viewer, IWatching page, ElectionPlan plan, VotingRound round, ToDo about)
     {
         if (plan.OnPaper || round.Secret is { IsClosing: true })
             return null;
         var meeting = plan.Meeting is { } heldIn ? await page.View(heldIn) : null;
-        if (meeting?.State is Meeting.Adjourned && round.Closes is null)
+        if (meeting?.State is Meeting.Adjourned && round.Closes is null && !round.IsHeldOpen(clock.GetUtcNow()))
             return null;
-        var elector = ElectionRights.ElectorOf(viewer.Member, viewer.Standing, plan, HandedVote.In(meeting?.Session?.Roll));
+        var elector = ElectionRights.ElectorOf(viewer.Member, viewer.Standing, plan, HandedVote.In(meeting?.Session?.Roll), round);
         if (elector is null || !round.Electors.Contains(elector))
             return null;
         if (round.Ballots.ContainsKey(elector) || round.Secret?.Ballots.ContainsKey(elector) == true)

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Elections;
@@ -33,6 +34,10 @@ internal static class ElectionWords
 
     public static string Of(ElectionEvent.VoidRequested request) =>
         $"{request.By.DisplayName} asked to void this round: “{request.Reason}”";
+
+    public static string Of(SecondVote second) =>
+        $"{(second.IsRunoff ? "" : "This is a second vote. ")}Everyone who could vote in the earlier one still can, unless they left the "
+        + $"meeting by their own press. It can’t close before {California.Time(second.Until)} unless they have all voted.";
 
     /// <summary>"President", "Director, 3 seats".</summary>
     public static string Of(Office office, int seats) =>

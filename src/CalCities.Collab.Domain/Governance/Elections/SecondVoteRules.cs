@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Officers keep the roll, so it can't decide who takes part when a meeting votes on an office again (ADR 0113).</summary>
+public static class SecondVoteRules
+{
+    /// <summary>Time to read a notice and vote. It is short, since someone who went home unnoticed must not stop the meeting.</summary>
+    public const int LeastMinutes = 10;
+
+    /// <summary>For so long, moving the second vote to another meeting or out of any changes nothing.</summary>
+    private static readonly TimeSpan SameDay = TimeSpan.FromDays(1);
+
+    /// <summary>The votes that a round about these races would follow, the first one first.</summary>
+    internal static List<EarlierVote> Before(Election state, ImmutableArray<Race> races, Circumstances given)
+    {
+        var plan = state.Plan!;
+        var offices = plan.Question is null ? races.Select(race => state.OfficeOf(race.Office).AsElective()) : [];
+        var votes = Recent(OfOthers(given).Concat(EarlierVotes.In(state).Votes), [.. offices], plan, given);
+        return [.. votes.Where(vote => vote.HasClosed || vote.ByCity == plan.ByCity).OrderBy(vote => vote.OpenedAt)];
+    }
+
+    /// <summary>An office that was just voted on is not filled around a second vote: by acclamation, or by retitling another.</summary>
+    internal static Refusal? AgainstBypassing(Election state, ElectionEvent step, Circumstances given)
+    {
+        var votes = step switch
+        {
+            ElectionEvent.Acclaimed e =>
+                Before(state, state.NextRaces().RemoveAll(race => !race.Candidates.Any(e.Nominees.Contains)), given),
+            ElectionEvent.Planned e when state.IsFrozen => Recent(OfOthers(given), [.. Retitled(state, e.Plan)], e.Plan, given),
+            _ => [],
+        };
+        return votes.Any(vote => vote.HasClosed) ? ElectionRefusals.JustVotedOn : null;
+    }
+
+    /// <summary>Null if there was no earlier vote. Only a check-out after the last vote that she could take part in counts.</summary>
+    internal static SecondVote? After(List<EarlierVote> earlier, Election state, Circumstances given)
+    {
+        if (earlier.Count == 0)
+            return null;
+        var (plan, checkOuts) = (state.Plan!, CheckOuts(state.Plan!, given));
+        var keeps = earlier.SelectMany(vote => vote.Voters
+            .Where(voter => vote.Meeting != plan.Meeting || !HasCheckedOut(checkOuts, plan, voter, vote.Line))).Distinct().ToList();
+        var isRunoff = earlier.TrueForAll(vote =>
+            vote.State == RoundState.Declared && state.Rounds.Any(round => round.OpenedAt == vote.OpenedAt));
+        return new(
+            [.. keeps.Where(voter => voter.Alternate is null).Select(voter => voter.Elector).Order(StringComparer.Ordinal)],
+            [.. keeps.Where(voter => voter.Alternate is not null)], [.. earlier.SelectMany(vote => vote.Voters).Except(keeps)],
+            given.Time.AddMinutes(LeastMinutes), isRunoff);
+    }
+
+    /// <summary>Null outside a meeting.</summary>
+    internal static OpeningRoll? RollOf(ElectionPlan plan, ImmutableArray<string> electors, Circumstances given)
+    {
+        if (plan.Meeting is not { } meeting)
+            return null;
+        var moves = MovesIn(plan, given);
+        var alternates = moves.Alternates.ToLookup(sitter => SeatOf(plan, sitter), StringComparer.Ordinal);
+        var voters = from elector in electors
+                     from alternate in alternates[SeatOf(plan, elector)].Take(1)
+                     select new SeatVoter(elector, alternate.Member);
+        return new(meeting, moves.Line, [.. voters]);
+    }
+
+    /// <summary>The electors for whom it stays open: someone who keeps that vote hasn't used it, and hasn't checked out.</summary>
+    internal static IEnumerable<string> Awaited(ElectionPlan plan, VotingRound round, Circumstances given) =>
+        Entitled(plan, round, given).Where(voter => round.VoterOf(voter.Elector) is not { } cast || round.Second!.Precedes(voter, cast))
+            .Select(voter => voter.Elector).Distinct(StringComparer.Ordinal);
+
+    /// <summary>Paper ballots have no names, so only their number can show that everyone has voted.</summary>
+    internal static bool AwaitsPapers(ElectionPlan plan, VotingRound round, int papers, Circumstances given)
+    {
+        if (!round.IsHeldOpen(given.Time))
+            return false;
+        var gone = round.Second!.Voters().Select(voter => voter.Elector).Except(Awaited(plan, round, given), StringComparer.Ordinal);
+        return papers < round.Electors.Except(gone).Count;
+    }
+
+    /// <summary>An alternate can't replace the ballot of someone with a better right, or cast a secret one ahead of hers.</summary>
+    internal static bool MustYield(ElectionPlan plan, VotingRound round, SeatVoter voter, Circumstances given)
+    {
+        if (round.Second is not { } second || voter.Alternate is null)
+            return false;
+        if (round.VoterOf(voter.Elector) is { } cast)
+            return second.Precedes(cast, voter);
+        return plan.IsSecret && Entitled(plan, round, given).Any(other => other.Elector == voter.Elector && second.Precedes(other, voter));
+    }
+
+    private static ImmutableArray<EarlierVote> OfOthers(Circumstances given) => given.Fact<EarlierVotes>(given.To)?.Votes ?? [];
+
+    private static IEnumerable<EarlierVote> Recent(
+        IEnumerable<EarlierVote> votes, List<ElectiveOffice> offices, ElectionPlan plan, Circumstances given) =>
+        from vote in votes
+        where vote.Meeting == plan.Meeting || given.Time - vote.OpenedAt < SameDay
+        where vote.Offices.Any(office => offices.Exists(office.IsSameAs))
+        select vote;
+
+    private static IEnumerable<ElectiveOffice> Retitled(Election state, ElectionPlan plan) =>
+        from one in plan.OfficesById()
+        let office = one.Office.AsElective()
+        where !office.IsSameAs(state.OfficeOf(one.Id).AsElective())
+        select office;
+
+    /// <summary>Those who keep their vote and haven't checked out, while the round is held open for them.</summary>
+    private static IEnumerable<SeatVoter> Entitled(ElectionPlan plan, VotingRound round, Circumstances given)
+    {
+        if (!round.IsHeldOpen(given.Time))
+            return [];
+        var checkOuts = CheckOuts(plan, given);
+        return round.Second!.Voters()
+            .Where(voter => round.Electors.Contains(voter.Elector) && !HasCheckedOut(checkOuts, plan, voter, round.Roll?.Line ?? 0));
+    }
+
+    private static RollMoves MovesIn(ElectionPlan plan, Circumstances given) =>
+        (plan.Meeting is { } meeting ? given.Fact<MeetingFact>(meeting.Stream)?.Moves : null) ?? RollMoves.None;
+
+    private static ILookup<(string Seat, MemberId? Alternate), long> CheckOuts(ElectionPlan plan, Circumstances given) =>
+        MovesIn(plan, given).CheckOuts.ToLookup(
+            one => (SeatOf(plan, one.Who), one.Who.Member == one.Who.Seat ? (MemberId?)null : one.Who.Member), one => one.Line);
+
+    private static bool HasCheckedOut(
+        ILookup<(string Seat, MemberId? Alternate), long> checkOuts, ElectionPlan plan, SeatVoter voter, long since) =>
+        checkOuts[(SeatOf(plan, voter.Elector), voter.Alternate)].Any(line => line > since);
+
+    /// <summary>Where cities vote, a seat is known by the city that appointed it. A division has none, so its cities all stay.</summary>
+    private static string SeatOf(ElectionPlan plan, Sitter sitter) => plan.ByCity ? sitter.By?.Value ?? "" : sitter.Seat.Value;
+
+    private static string SeatOf(ElectionPlan plan, string elector) => plan.ByCity ? Appointer.Of(new CityId(elector)).Value : elector;
+}
