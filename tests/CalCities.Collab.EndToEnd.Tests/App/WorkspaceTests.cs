@@ -110,7 +110,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await Expect(member.Page.GetByLabel("All members")).ToBeCheckedAsync();
         await member.Page.GetByLabel("What is it about?").FillAsync("Your hauling contract");
         await member.Page.Locator("#live #group").SelectOptionAsync("eq");
-        await member.Page.GetByLabel("Only this group and league staff").CheckAsync();
+        await member.Page.GetByLabel("This group and league staff").CheckAsync();
         await Press(member, "Start the discussion");
         await Expect(member.Page.GetByText("couldn’t read it").First).ToBeVisibleAsync();
 

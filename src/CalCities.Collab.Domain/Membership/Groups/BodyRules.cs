@@ -39,6 +39,13 @@ public sealed record BodyRules(
     [Id(142), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Threshold? BallotMeasures { get; init; }
 
+    /// <summary>
+    /// Its roll would give away hidden seats, so outsiders don't see the meeting once the roll is open. Nobody sets this: the group's
+    /// fact has it while any seat is hidden.
+    /// </summary>
+    [Id(143), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasPrivateRoll { get; init; }
+
     /// <summary>It starts at two thirds of those present (bylaws of 2013, Art. VII, sec. 16).</summary>
     public Threshold ForBallotMeasures() =>
         (BallotMeasures ?? Threshold.TwoThirds with { Base = VoteBase.Present }) with { Abstentions = Main.Abstentions };

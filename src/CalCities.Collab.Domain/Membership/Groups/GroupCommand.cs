@@ -86,6 +86,14 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.require-approval")]
     public sealed record RequireApproval(bool Required) : GroupCommand;
 
+    /// <summary>Says whether a caucus shows its roster only to its members and staff. Opening it reveals no hidden seat.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.set-roster-privacy")]
+    public sealed record SetRosterPrivacy(bool IsPrivate) : GroupCommand;
+
+    /// <summary>Says whether one's own seat in a caucus, present or future, is hidden from those outside it.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.set-seat-privacy")]
+    public sealed record SetSeatPrivacy(bool IsHidden) : GroupCommand;
+
     /// <summary>Says whom its page names as its lobbyist. With null, that is the lead of its policy area, if it has one.</summary>
     [GenerateSerializer, Immutable, Alias("groups.name-lobbyist")]
     public sealed record NameLobbyist(Lobbyist? Lobbyist) : GroupCommand;

@@ -42,6 +42,9 @@ public abstract record Body
 
         [Id(22)]
         public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
+
+        [Id(23)]
+        public SeatPrivacy Privacy { get; init; } = SeatPrivacy.None;
     }
 
     [GenerateSerializer, Immutable, Alias("groups.state.ended")]
@@ -69,7 +72,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 12;
+    public static int FoldVersion => 13;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, given)));
@@ -94,9 +97,9 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 g.Known.KeepsTextOutOfEmail == c.Allowed ? new GroupEvent.TextInEmailAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
             (Body.Founded g, GroupCommand.AllowSoundings c) =>
                 g.Known.SoundingsAreOff == c.Allowed ? new GroupEvent.SoundingsAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
-            (Body.Founded g, GroupCommand.SetRules c) => !c.Rules.IsAcceptable ? GroupRefusals.BadRules
-                : c.Rules.LeavesOutItsChair ? GroupRefusals.ChairLeftOut
-                : g.Known.Rules == c.Rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(c.Rules),
+            (Body.Founded g, GroupCommand.SetRules c) => SetRules(g, c.Rules with { HasPrivateRoll = false }),
+            (Body.Founded g, GroupCommand.SetRosterPrivacy c) => SeatPrivacy.SetRoster(g, c.IsPrivate),
+            (Body.Founded g, GroupCommand.SetSeatPrivacy c) => SeatPrivacy.SetSeat(g, ((Actor.Person)given.Actor).Member, c.IsHidden),
             (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
             (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
@@ -134,6 +137,9 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         };
 
     public static Body Fold(Body state, Recorded<GroupEvent> recorded) =>
+        After(state is Body.Founded g ? g with { Privacy = g.Privacy.After(recorded.Event, g.Seats) } : state, recorded);
+
+    private static Body After(Body state, Recorded<GroupEvent> recorded) =>
         (state, recorded.Event) switch
         {
             (Body.Unfounded, GroupEvent.Founded e) => new Body.Founded(new GroupId(recorded.Stream.Key), new GroupFact(e.Name, e.Kind), PowerOf(e.Kind), NoSeats,
@@ -164,6 +170,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
             (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting or GroupEvent.LobbyistNamed) => state,
+            (Body.Founded, GroupEvent.RosterPrivacySet or GroupEvent.SeatPrivacySet) => state,
             (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.ElectionNoted e) => g with { Known = g.Known with { Claims = e.Claims, Defeats = e.Defeats } },
@@ -179,6 +186,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         Body.Founded g => g.Known with
         {
             Power = g.Power,
+            Rules = g.Privacy.CoversAnyOf(g.Seats) ? g.Known.Rules with { HasPrivateRoll = true } : g.Known.Rules,
             Officers = ElectedOfficers.Serving(g.Officers, g.Seats),
             HasNextTerm = g.Next is not null,
             Seats = g.Seats,
@@ -225,7 +233,9 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting or GroupCommand.NoteElection =>
             GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
-        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail or GroupCommand.NameSecretary or GroupCommand.RequireApproval =>
+        GroupCommand.SetSeatPrivacy => GroupRights.HideSeat.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
+        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail or GroupCommand.NameSecretary or GroupCommand.RequireApproval
+            or GroupCommand.SetRosterPrivacy =>
             GroupRights.AllowSoundings.Against(
                 actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
@@ -238,7 +248,17 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         var founded = new GroupEvent.Founded(c.Name, c.Kind, c.Scope);
         if (c.Kind != GroupKind.Caucus)
             return founded;
-        return Decision<GroupEvent>.Accept([founded, new GroupEvent.ApprovalRequired(true), new GroupEvent.OpenSet(true)]);
+        return Decision<GroupEvent>.Accept(
+            [founded, new GroupEvent.RosterPrivacySet(true), new GroupEvent.ApprovalRequired(true), new GroupEvent.OpenSet(true)]);
+    }
+
+    private static Decision<GroupEvent> SetRules(Body.Founded g, BodyRules rules)
+    {
+        if (!rules.IsAcceptable)
+            return GroupRefusals.BadRules;
+        if (rules.LeavesOutItsChair)
+            return GroupRefusals.ChairLeftOut;
+        return g.Known.Rules == rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(rules);
     }
 
     private static Refusal? Unnamed(string? name, string? scope) =>

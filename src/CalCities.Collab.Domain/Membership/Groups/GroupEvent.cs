@@ -45,6 +45,12 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.approval-required.v1")]
     public sealed record ApprovalRequired(bool Required) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.roster-privacy-set.v1")]
+    public sealed record RosterPrivacySet(bool IsPrivate) : GroupEvent;
+
+    [GenerateSerializer, Immutable, Alias("groups.seat-privacy-set.v1")]
+    public sealed record SeatPrivacySet(MemberId Member, bool IsHidden) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.lobbyist-named.v1")]
     public sealed record LobbyistNamed(Lobbyist? Lobbyist) : GroupEvent;
 

@@ -21,6 +21,8 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
 
     public static readonly NoticeType NotSeated = OfficeEnded with { Name = "winner-not-seated" };
 
+    public static readonly NoticeType RosterOpened = OfficeEnded with { Name = "roster-opened" };
+
     public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<GroupEvent> recorded, GroupView view) =>
@@ -31,6 +33,7 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
         GroupEvent.SeatFilled e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role, hadSeat)),
         GroupEvent.Appointed e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role, hadSeat)),
         GroupEvent.SeatVacated e => Latest(e.Member, Unseat(view, Audience.Of(e.Member))),
+        GroupEvent.RosterPrivacySet e => OfRoster(view, e.IsPrivate),
         GroupEvent.OfficersSeated e => view.Relieved.Select(officer => Relieve(view, officer))
             .Concat(e.Missed.Select(winner => PassOver(view, winner, $"had left {view.Name}")))
             .Concat((e.Defeated ?? []).Select(winner => PassOver(view, winner, $"had lost another vote for it in {view.Name}")))
@@ -49,6 +52,13 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
         var isOver = recorded.Event is GroupEvent.SeatFilled { Role: Role.Chair } or GroupEvent.Appointed { Role: Role.Chair }
             or GroupEvent.Merged or GroupEvent.Retired;
         return isOver ? [new Retract(notice.Subject, notice.Key)] : [];
+    }
+
+    private static NoticeAction[] OfRoster(GroupView view, bool isPrivate)
+    {
+        var sentence = $"{view.Name} now shows its roster to everyone with an account. Hidden seats stay hidden, so check yours.";
+        var notice = About(view, RosterOpened, sentence) with { Key = RosterOpened.Name, Address = $"/groups/{view.Group}?tab=people" };
+        return isPrivate ? [new Expire(notice.Subject, notice.Key)] : [new Tell(Audiences.SeatsOf(view.Group), notice)];
     }
 
     private static Tell Relieve(GroupView view, ElectedOfficer officer) =>

@@ -36,6 +36,9 @@ public static class GroupRefusals
         "This caucus’s officers approve new members. Ask to join, and their answer will come to your inbox.");
     public static readonly Refusal OnlyCaucusesApprove = new("OnlyCaucusesApprove",
         "Only a caucus can require approval. To limit who joins another group, ask league staff to close it.");
+    public static readonly Refusal OnlyCaucusesHide = new("OnlyCaucusesHide",
+        "Only a caucus’s seats can be hidden. Everyone with an account can see who sits in other groups.");
+    public static readonly Refusal OnlyOwnSeat = new("OnlyOwnSeat", "Only its holder can hide or show a seat. Sign in to change yours.");
     public static readonly Refusal OnlyOfficials = new("OnlyOfficials",
         "Only officials of member cities can join. If you are one, ask league staff to check your account.");
     public static readonly Refusal OtherDivision = new("OtherDivision",

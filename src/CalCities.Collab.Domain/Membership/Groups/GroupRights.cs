@@ -13,7 +13,8 @@ public sealed class GroupRights : IRights
 
     public static readonly Right AllowSoundings = new("any",
         ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,
-        "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary", "groups.require-approval");
+        "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary", "groups.require-approval",
+        "groups.set-roster-privacy");
 
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");
@@ -28,6 +29,9 @@ public sealed class GroupRights : IRights
 
     public static readonly Right Leave = new("one's own seat", ActorKinds.Oneself, GroupRefusals.AskToLeave, "groups.leave");
 
+    public static readonly Right HideSeat =
+        new("one's own seat in a caucus", ActorKinds.Oneself, GroupRefusals.OnlyOwnSeat, "groups.set-seat-privacy");
+
     public static readonly Right ByRule = new("any", ActorKinds.Rule, GroupRefusals.OnlyTheHub,
         "groups.seat-applicant", "groups.seat-elected", "groups.note-meeting", "groups.note-election");
 
@@ -38,7 +42,7 @@ public sealed class GroupRights : IRights
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
     public static ImmutableArray<Right> Rows { get; } =
-        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, UpdateDefaults, See];
+        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, HideSeat, ByRule, BeginTerm, UpdateDefaults, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

@@ -51,6 +51,18 @@ public sealed record GroupView(
     /// <summary>The version of the last event that gave another role to someone who had a seat.</summary>
     public long? RoleChangedAt { get; init; }
 
+    public SeatPrivacy Privacy { get; init; } = SeatPrivacy.None;
+
+    /// <summary>How many seats were left out of <see cref="Seats"/> for this viewer.</summary>
+    public int HiddenSeats { get; init; }
+
+    /// <summary>Whether outsiders may not know of someone's seat, present or past. An office or an appointment is never hidden.</summary>
+    public bool Hides(MemberId member) => Privacy.Covers(member) && !IsNamedByOffice(member);
+
+    public bool IsNamedByOffice(MemberId member) => Seats.TryGetValue(member.Value, out var seat)
+        && (seat is { Role: Role.Chair or Role.ViceChair } or { By: not null } || Secretary == member
+            || Elected.Any(officer => officer.Member == member));
+
     /// <inheritdoc cref="GroupFact.AllowsSelfJoin"/>
     public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && End is null;
 
@@ -71,7 +83,7 @@ public sealed record GroupView(
 
     public static GroupView Fold(GroupView view, Recorded<GroupEvent> recorded)
     {
-        var after = After(view, recorded);
+        var after = After(view, recorded) with { Privacy = view.Privacy.After(recorded.Event, view.Seats) };
         MemberId? moved = recorded.Event switch
         {
             GroupEvent.SeatFilled e => e.Member,
@@ -124,6 +136,7 @@ public sealed record GroupView(
                 view with { Seats = view.Seats.Remove(e.Member.Value), Secretary = view.Secretary == e.Member ? null : view.Secretary },
             GroupEvent.SecretaryNamed e => view with { Secretary = e.Member },
             GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting or GroupEvent.ElectionNoted => view,
+            GroupEvent.RosterPrivacySet or GroupEvent.SeatPrivacySet => view,
             GroupEvent.TermPlanned e => view with { Next = new NextTerm(e.Name, e.Begins, view.Next?.Seats ?? NoSeats) },
             GroupEvent.NextAppointed e => view with { Next = view.Next! with { Seats = view.Next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             GroupEvent.NextVacated e => view with { Next = view.Next! with { Seats = view.Next.Seats.Remove(e.Member.Value) } },
@@ -156,19 +169,3 @@ public sealed record GroupEnd(GroupId? Into, string? Reason);
 
 /// <summary>What became of a group at a time, in words.</summary>
 public sealed record GroupPast(DateTimeOffset At, string What);
-
-/// <summary>Every member may see every group and who sits in it, but not who applied.</summary>
-public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
-{
-    public static GroupView? For(Viewer viewer, GroupView view) => view;
-
-    /// <summary>Guests and the public get only the group's names and sentences.</summary>
-    public static GroupView For(Actor? who, GroupView view) =>
-        who is null or Actor.Guest
-            ? GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names, Scopes = view.Scopes }
-            : view;
-
-    public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
-        recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting
-            or GroupEvent.ElectionNoted ? null : recorded;
-}

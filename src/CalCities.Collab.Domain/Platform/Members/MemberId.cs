@@ -7,6 +7,9 @@ namespace CalCities.Collab.Members;
 public readonly record struct MemberId(string Value)
     : IAggregateId<MemberCommand, MemberEvent>, IViewedId<MemberSight, MemberView, MemberEvent>, IFactId<MemberFact>
 {
+    /// <summary>Stands for the hub itself where it reads a view to sign or publish it. No account can have this id.</summary>
+    public static MemberId AnyMember { get; } = new("(any member)");
+
     public StreamId Stream => new("member", Value);
 
     /// <summary>The id of someone who joins by this e-mail address, after so many others who did and have another now: the same for the same address, and nothing of it can be read.</summary>

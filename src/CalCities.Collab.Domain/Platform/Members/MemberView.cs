@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Members;
@@ -35,11 +36,33 @@ public sealed record MemberView(MemberId Member, Standing? Standing, Standing? K
         };
 }
 
-/// <summary>Every member may see every other's office, city and seats: the league's rosters are no secret among its members. Why someone was suspended, staff and admins read alone.</summary>
+/// <summary>
+/// Every member may see every other's office and city. An account doesn't know which of its seats are hidden, so it shows only those
+/// that can't be hidden from this viewer; the groups tell the rest. Why someone was suspended, staff and admins read alone.
+/// </summary>
 public sealed class MemberSight : ISight<MemberView, MemberEvent>
 {
-    public static MemberView? For(Viewer viewer, MemberView view) => view;
+    public static MemberView? For(Viewer viewer, MemberView view)
+    {
+        if ((view.Standing ?? view.Kept) is not { } whole || whole.Seats.All(seat => Shows(viewer, view, seat.Group)))
+            return view;
+        var cut = whole with { Seats = whole.Seats.RemoveAll(seat => !Shows(viewer, view, seat.Group)) };
+        return view.Standing is null ? view with { Kept = cut } : view with { Standing = cut };
+    }
 
-    public static Recorded<MemberEvent>? For(Viewer viewer, MemberView view, Recorded<MemberEvent> recorded) =>
-        recorded.Event is MemberEvent.Suspended && !MemberRights.MayKeep(viewer.Standing) ? null : recorded;
+    public static Recorded<MemberEvent>? For(Viewer viewer, MemberView view, Recorded<MemberEvent> recorded)
+    {
+        var isShown = recorded.Event switch
+        {
+            MemberEvent.Suspended => MemberRights.MayKeep(viewer.Standing),
+            MemberEvent.Seated e => Shows(viewer, view, e.Group),
+            MemberEvent.Unseated e => Shows(viewer, view, e.Group),
+            MemberEvent.SecretarySet e => Shows(viewer, view, e.Group),
+            _ => true,
+        };
+        return isShown ? recorded : null;
+    }
+
+    private static bool Shows(Viewer viewer, MemberView view, GroupId group) =>
+        viewer.Member == view.Member || SeatRights.SurelySeesAll(viewer.Standing, group);
 }

@@ -14,8 +14,12 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
 
     public override SearchKind Kind => SearchKind.Meeting;
 
-    public override bool MayRead(Standing reader, string audience) =>
-        audience.Split('/') is ["meeting", var group] && MeetingFact.MayBeSeenBy(reader, new(group));
+    public override bool MayRead(Standing reader, string audience) => audience.Split('/') switch
+    {
+        ["meeting", var group] => MeetingFact.MayBeSeenBy(reader, new(group)),
+        ["private-roll", var group] => SeatRights.MaySeeHidden(reader, new(group)),
+        _ => false,
+    };
 
     protected override string? PartOf(MeetingEvent happened) => happened switch
     {
@@ -54,6 +58,7 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
             {
                 Address = $"{meeting.Address}/record",
                 Title = $"Minutes: {plan.Title}",
+                Audience = MeetingSight.HasPrivateRoll(view) ? $"private-roll/{plan.Group}" : meeting.Audience,
                 Passages = [SearchPassage.Heading(plan.GroupName), .. SearchPassage.Of(SearchField.Text, paragraphs, context)],
             },
         ];

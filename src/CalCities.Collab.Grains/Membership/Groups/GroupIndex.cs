@@ -6,7 +6,7 @@ namespace CalCities.Collab.Groups;
 /// <summary>Groups, and who sits where. Topics: "groups/all", and "groups/{slug}" for a roster.</summary>
 internal sealed class GroupIndex : IIndex
 {
-    public string Name => "groups";
+    public string Name => GroupQueries.Index;
     public int Version => 3;
     public IReadOnlyList<string> Tables => ["groups_list", "seats_list"];
 

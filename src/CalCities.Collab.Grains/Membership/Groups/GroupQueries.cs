@@ -43,6 +43,9 @@ public sealed record SeatRow(MemberId Member, GroupId Group, string Name, Role R
 /// <summary>Lists of groups and of the people in them, from the Groups index; every signed-in person may read them.</summary>
 public sealed class GroupQueries(IHubDatabase database)
 {
+    /// <summary>The name of the index that these queries read.</summary>
+    public const string Index = "groups";
+
     /// <summary>Told when any group is founded, renamed or has ended.</summary>
     public const string TopicOfAll = "groups/all";
 

@@ -52,6 +52,17 @@ public sealed class RecordQueries(IHubDatabase database)
         return [.. from one in people where names.Find(one.City) == city select new MemberId(one.Member)];
     }
 
+    /// <summary>The members who ever acted for a city under one of its names, wherever they are now.</summary>
+    public Task<ImmutableArray<MemberId>> WhoActedFor(CityId city, CancellationToken cancel = default) => database.Read(async connection =>
+    {
+        const string Sql = """
+            select distinct member from record_streams
+            where city = @key or city in (select slug from record_city_names where city = @key)
+            """;
+        var members = await connection.QueryAsync<string>(new CommandDefinition(Sql, new { key = city.Value }, cancellationToken: cancel));
+        return members.Select(member => new MemberId(member)).ToImmutableArray();
+    }, cancel);
+
     /// <summary>Which city bore which name when; some five hundred.</summary>
     public Task<CityNames> Names(CancellationToken cancel = default) => database.Read(async connection => new CityNames(
         (await connection.QueryAsync<(string Name, string City, long Since)>(new CommandDefinition("select name, city, since from record_city_names", cancellationToken: cancel)))

@@ -91,7 +91,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
                     break;
                 foreach (var (version, recorded) in events)
                 {
-                    yield return Message(version, recorded);
+                    yield return Message(version, ElectorLists.AreHidden(watch.Viewer, watch.View, recorded?.Event) ? null : recorded);
                     after = version;
                 }
             }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -14,6 +15,8 @@ public static class RecordEndpoints
     /// <summary>Each reads the log: more at once would take its readers from the pages.</summary>
     private const int AtOnce = 2;
 
+    private static readonly Actor.Program Itself = new("records");
+
     public static void MapRecords(this WebApplication app)
     {
         var slots = new SemaphoreSlim(AtOnce, AtOnce);
@@ -22,7 +25,8 @@ public static class RecordEndpoints
         {
             var member = http.User.Caller().Member;
             return await Presence.StandingOf(grains, member) is { } standing
-                ? await Download(http, slots, form, RecordOf.Person(new Viewer(member, standing)), "my-record", "own record")
+                ? await Download(http, slots, form, "my-record", "own record",
+                    () => Task.FromResult<RecordOf?>(RecordOf.Person(new Viewer(member, standing))))
                 : Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
         });
         app.MapPost("/cities/{slug}/record/download", async (HttpContext http, IFormCollection form, IGrainFactory grains, RecordQueries records, string slug) =>
@@ -33,17 +37,32 @@ public static class RecordEndpoints
                 return Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
             if (RecordRights.AgainstCity(standing, OwnOf(standing, names), city) is { } refusal)
                 return Refused(refusal, StatusCodes.Status403Forbidden);
-            var people = await records.PeopleOf(city, http.RequestAborted);
-            var whose = RecordOf.City(city, names, people, RecordRights.MayReadDrafts(standing, OwnOf(standing, names), city));
-            return await Download(http, slots, form, whose, $"record-{city}", $"record of {city}");
+            return await Download(http, slots, form, $"record-{city}", $"record of {city}", () => Announce(http, standing, city, names));
         });
     }
 
     /// <summary>The city that someone is of, whatever it was called when that was noted; found by its name where no city has that id.</summary>
     internal static CityId? OwnOf(Standing standing, CityNames names) => standing.Home is { } home ? names.Find(home.Value) : null;
 
+    /// <summary>Tells a city's officials of the download. Null if that can't be recorded now, and then nothing is handed out.</summary>
+    private static async Task<RecordOf?> Announce(HttpContext http, Standing clerk, CityId city, CityNames names)
+    {
+        var (services, cancel) = (http.RequestServices, http.RequestAborted);
+        var records = services.GetRequiredService<RecordQueries>();
+        var (people, withCaucuses) = (await records.PeopleOf(city, cancel), RecordRights.MayReadCaucuses(clerk));
+        var told = people.Union(await records.WhoActedFor(city, cancel)).Remove(http.User.Caller().Member);
+        var note = new CityRecordCommand.NoteDownload(clerk.DisplayName, names.NamesOf(city).FirstOrDefault() ?? city.Value, withCaucuses,
+            [.. told.OrderBy(member => member.Value, StringComparer.Ordinal)]);
+        if (!told.IsEmpty && await services.GetRequiredService<IDoor>().Execute<CityRecordCommand, CityRecordEvent>(
+            Itself, CityRecordId.Of(city), new(Guid.NewGuid().ToString("N")), note, cancel) is not Outcome.Recorded)
+            return null;
+        var omitted = withCaucuses ? null : await CaucusActs.Read(services.GetRequiredService<GroupQueries>());
+        return RecordOf.City(city, names, people, RecordRights.MayReadDrafts(clerk, OwnOf(clerk, names), city), omitted);
+    }
+
+    /// <param name="begin">Called once the download is sure to start, and the lists know the log as far as it will be read.</param>
     private static async Task<IResult> Download(
-        HttpContext http, SemaphoreSlim slots, IFormCollection form, RecordOf whose, string name, string noted)
+        HttpContext http, SemaphoreSlim slots, IFormCollection form, string name, string noted, Func<Task<RecordOf?>> begin)
     {
         var services = http.RequestServices;
         if (RecordLimits.Read(form["from"], form["to"], form["subject"]) is not { } limits)
@@ -52,15 +71,14 @@ public static class RecordEndpoints
         var head = await services.GetRequiredService<RecordQueries>().Head(http.RequestAborted);
         var feed = services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
         async Task<bool> IsCurrent(string index) => (await feed.WaitForIndex(index, head)).Of(index) >= head;
-        if (!await IsCurrent(MeetingQueries.Index) || !await IsCurrent(RecordQueries.Index)
+        if (!await IsCurrent(MeetingQueries.Index) || !await IsCurrent(RecordQueries.Index) || !await IsCurrent(GroupQueries.Index)
             || !await slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
-        {
-            http.Response.Headers.RetryAfter = "60";
-            return Refused(RecordRefusals.Busy, StatusCodes.Status503ServiceUnavailable);
-        }
+            return Busy(http);
 
         try
         {
+            if (await begin() is not { } whose)
+                return Busy(http);
             await services.GetRequiredService<IAudit>().Note(
                 http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}. {limits.InWords()}".TrimEnd());
             name += limits.InWords() is null ? "" : "-limited";
@@ -76,6 +94,12 @@ public static class RecordEndpoints
         {
             slots.Release();
         }
+    }
+
+    private static IResult Busy(HttpContext http)
+    {
+        http.Response.Headers.RetryAfter = "60";
+        return Refused(RecordRefusals.Busy, StatusCodes.Status503ServiceUnavailable);
     }
 
     private static IResult Refused(Refusal refusal, int status) => Results.Text(refusal.Sentence, statusCode: status);

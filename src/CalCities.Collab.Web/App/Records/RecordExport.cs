@@ -31,6 +31,8 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         List<(StreamId Stream, ThreadRecord? Thread)> chosen = [];
         foreach (var stream in await whose.Streams(records, cancel))
         {
+            if (whose.Omitted is { } omitted && await omitted.Includes(stream, records, head, cancel))
+                continue;
             var thread = stream.Type == "thread" ? new ThreadRecord(new(stream.Key), files) : null;
             if (thread is not null)
                 await thread.Survey(records.Events(stream, head, cancel), whose.Begin());
@@ -149,6 +151,10 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         and the titles of threads that others opened. Only copies made by
         the city's own clerk include its letters, its own positions, the open-meeting warnings that its officials acknowledged,
         and what they did on shared lists of bills. Their private lists are only in their own records.
+        Copies made by a city's own clerk leave out whether any official belongs to a caucus, and everything done in or for one,
+        such as posts, meetings and elections. This note is the same for every city. If a request may cover those, ask every
+        official: each can download a record of their own that has them. The league's clerk's copies have them too, so they
+        should not be passed on to a city whole.
         While a vote with hidden ballots is open, everything done in that meeting since the vote opened is left out, as are the
         log positions of all actions, which would reveal the number of ballots. A later export includes them.
 

@@ -32,10 +32,14 @@ internal sealed class RecordOf
     /// <summary>Whose it is, in words: "Mayor, Davis", "the officials of Davis".</summary>
     public string Name { get; }
 
+    /// <summary>What it leaves out; null where the reader may know who belongs to a caucus.</summary>
+    public CaucusActs? Omitted { get; private init; }
+
     public static RecordOf Person(Viewer self) => new(self.Member, null, new CityNames(), [], withDrafts: true, self.Standing.DisplayName);
 
     /// <summary>With its letters, its own positions and its council's part in conversations only for those who may read its drafts.</summary>
-    public static RecordOf City(CityId city, CityNames names, ImmutableHashSet<MemberId> ofCityNow, bool withDrafts) => new(null, city, names, ofCityNow, withDrafts, $"the officials of {NameOf(city, names)}");
+    public static RecordOf City(CityId city, CityNames names, ImmutableHashSet<MemberId> ofCityNow, bool withDrafts, CaucusActs? omitted) =>
+        new(null, city, names, ofCityNow, withDrafts, $"the officials of {NameOf(city, names)}") { Omitted = omitted };
 
     /// <summary>What a city is called, with what it was called before: its acts stand under the name that it had then.</summary>
     public static string NameOf(CityId city, CityNames names) => names.NamesOf(city) switch
@@ -70,6 +74,8 @@ internal sealed class RecordOf
             // What someone follows, searches, applies or registers for, or notes is theirs alone.
             if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent or SavedSearchEvent)
                 return false;
+            if (record.Omitted?.Includes(recorded.Event) == true)
+                return false;
             // Only staff, and who wrote it, may see these.
             if (recorded.Event is AcquaintanceEvent or CountEvent)
                 return false;
@@ -98,7 +104,7 @@ internal sealed class RecordOf
                 _ => sharing,
             };
             var isOfAnotherCity = sharing.City is { } city && record.names.Find(city.Value) != record.city;
-            return record.withDrafts && !sharing.IsPrivate && !isOfAnotherCity;
+            return record.withDrafts && !sharing.IsPrivate && !isOfAnotherCity && record.Omitted?.IsCaucus(sharing.Group) != true;
         }
 
         /// <summary>Whether they know what a thread is called: a person has read it; a city's clerk may not read the threads in which its officials write.</summary>

@@ -21,17 +21,23 @@ internal sealed class RecordRights : IRights
 {
     private static readonly Right OfCity = new("its own city", ActorKinds.CityClerk | ActorKinds.CommitteeClerk, RecordRefusals.NotYourCity, "see record of city");
 
+    private static readonly Right WithCaucuses =
+        new("with what was done in caucuses", ActorKinds.CommitteeClerk, RecordRefusals.NotYourCity, "see record of city");
+
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("one's own", Relations.Everyone, WebRefusals.SignInFirst, "page /me/record", "page /me/votes", "POST /me/record/download"),
         // Which city is known only when the address is read: the row above decides there.
         new("any", Relations.Everyone, WebRefusals.SignInFirst, "page /cities/{Slug}/record", "POST /cities/{slug}/record/download"),
-        OfCity,
+        OfCity, WithCaucuses,
     ];
 
     /// <summary>What stands against someone whose own city (null: none) is this one. A committee's own clerk keeps that committee's record, not a city's.</summary>
     public static Refusal? AgainstCity(Standing standing, CityId? own, CityId city) =>
         OfCity.Against(Relations.Of(standing) | (standing.Duty == Duty.CityClerk && own == city ? ActorKinds.CityClerk : ActorKinds.Nobody));
+
+    /// <summary>By duty: the league's clerk reads every caucus's discussions anyway.</summary>
+    public static bool MayReadCaucuses(Standing standing) => WithCaucuses.Allows(Relations.Of(standing));
 
     /// <summary>Whether someone who may have a city's record finds its letters and its own positions in it: the league's clerk may not read them.</summary>
     public static bool MayReadDrafts(Standing standing, CityId? own, CityId city) =>

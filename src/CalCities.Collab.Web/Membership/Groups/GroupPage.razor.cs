@@ -21,7 +21,7 @@ public sealed partial class GroupPage : LiveComponent
         new("discussions", "Discussions"),
         new("meetings", "Meetings", "meetings", "docket", "elections"),
         new("bills", "Bills", "bills", "views"),
-        new("people", "People", "roster", "appointees", "cities", "attendance", "next-term"),
+        new("people", "People", "own-seat", "roster", "appointees", "cities", "attendance", "next-term"),
     ];
 
     private Watch<GroupView>? group;
@@ -41,6 +41,19 @@ public sealed partial class GroupPage : LiveComponent
 
     private GroupView? view => group?.View;
     private IReadOnlyDictionary<string, GroupRow> names => groups?.Result?.BySlug ?? GroupNames.None;
+
+    private ImmutableArray<RosterRow>? Rows => roster?.Result is { } found ? VisibleSeats.Among(view!, found.Rows) : null;
+
+    private bool IsSeated => view!.Seats.ContainsKey(Me.Value);
+
+    private string? RosterNote => view switch
+    {
+        { HiddenSeats: > 0, Privacy.IsRosterPrivate: true } => "This roster is private. Only its officers are listed here.",
+        { HiddenSeats: > 0 } => "Members who hide their seats aren’t listed here.",
+        { Kind: GroupKind.Caucus } caucus when caucus.Seats.Keys.Any(member => caucus.Hides(new(member))) =>
+            "This list includes seats that are hidden from people outside the caucus. Don’t share it.",
+        _ => null,
+    };
 
     private bool MayVacate(Appointer? by) => group?.Viewer is { } viewer && GroupRights.MayAppoint(viewer.Standing, by);
 

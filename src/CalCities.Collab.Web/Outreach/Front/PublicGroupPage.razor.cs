@@ -35,6 +35,9 @@ public sealed partial class PublicGroupPage
     private Refusal? hindrance;
     private bool isWaiting;
 
+    /// <summary>The group as someone sees it who may join it or ask to.</summary>
+    private GroupView? joinable;
+
     /// <summary>The viewer's own division or department, where this one isn't theirs.</summary>
     private GroupRow? instead;
 
@@ -83,7 +86,7 @@ public sealed partial class PublicGroupPage
         { IsOpen: true, Kind: GroupKind.Division } => "Any official of a member city in this division can join.",
         { IsOpen: true, Eligibility.Titles.IsEmpty: false } => "Officials who do this work for a member city can join.",
         { IsOpen: true, Eligibility.Cities.IsEmpty: false } => "Any official of a member city listed below can join.",
-        { IsOpen: true } => "Any official of a member city can join. Other league members will see your name on the roster.",
+        { IsOpen: true } => "Any official of a member city can join.",
         { Kind: GroupKind.PolicyCommittee } => "Anyone may listen and comment at its meetings. To serve on it, apply for an appointment.",
         { Kind: GroupKind.Board } => "Directors come from the divisions, departments, caucuses and largest cities, or serve at large.",
         { Kind: GroupKind.GeneralAssembly } => "Each member city’s council names a voting delegate. Ask your city clerk.",
@@ -108,6 +111,8 @@ public sealed partial class PublicGroupPage
             hindrance = await JoinOffer.Against(Grains, id, Viewer);
             isWaiting = hindrance == GroupRefusals.NeedsApproval
                 && JoinRequests.IsPending((await Topics.Read(RoundId.ToJoin(id), Viewer)).View?.Find(Viewer.Member));
+            if (hindrance is null || hindrance == GroupRefusals.NeedsApproval)
+                joinable = (await Topics.Read(id, Viewer)).View;
             if (hindrance == GroupRefusals.OtherDivision || hindrance == GroupRefusals.OtherOffice)
                 instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
         }

@@ -49,9 +49,12 @@ internal static class LedgerEndpoints
 
     private static async Task<IResult> Receipt(HttpContext http, LedgerReader reader, string id)
     {
-        var ledger = await reader.For(await http.Viewer(), http.RequestAborted);
+        var viewer = await http.Viewer();
+        var ledger = await reader.For(viewer, http.RequestAborted);
         if (!int.TryParse(id, provider: null, out var number) || ledger.Find(number) is not { } row)
             return Results.Text("There is no such entry. All entries are at /ledger.", statusCode: StatusCodes.Status404NotFound);
+        if (!await reader.MayRead(viewer, row, http.RequestAborted))
+            return Results.Text(LedgerWords.OnlyForItsCaucus, statusCode: StatusCodes.Status403Forbidden);
         var receipt = ledger.ReceiptOf(row, await reader.Entry(row, http.RequestAborted));
         return Results.File(Encoding.UTF8.GetBytes(receipt.Write()), PlainText, FormattableString.Invariant($"entry-{number}.tlog-proof"));
     }

@@ -4,8 +4,15 @@ using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Ledger;
 
+/// <summary>Lets a slice keep its entries from some members.</summary>
+internal interface IEntryLimit
+{
+    ValueTask<bool> Allows(Viewer? viewer, LedgerRow row, CancellationToken cancel);
+}
+
 /// <summary>Reads the ledger with the latest results in it. If the notary fails or has much to do, it is read as it is.</summary>
-internal sealed class LedgerReader(Notary notary, LiveTopics topics, FileStore files, ILogger<LedgerReader> logger)
+internal sealed class LedgerReader(
+    Notary notary, LiveTopics topics, FileStore files, IEnumerable<IEntryLimit> limits, ILogger<LedgerReader> logger)
 {
     /// <summary>Only a hub that is entering its past takes longer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
@@ -23,6 +30,10 @@ internal sealed class LedgerReader(Notary notary, LiveTopics topics, FileStore f
         await CatchUp(cancel);
         return (await topics.Read(LedgerId.Main, viewer, cancel)).View ?? LedgerView.Empty;
     }
+
+    /// <summary>Every member sees an entry's title, but the entry itself names those who voted.</summary>
+    public async Task<bool> MayRead(Viewer? viewer, LedgerRow row, CancellationToken cancel) =>
+        await limits.ToAsyncEnumerable().AllAsync((limit, stop) => limit.Allows(viewer, row, stop), cancel);
 
     /// <summary>The entry's JSON, exactly as it was signed.</summary>
     /// <exception cref="InvalidDataException">It is gone from the database.</exception>

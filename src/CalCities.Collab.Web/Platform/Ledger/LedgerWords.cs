@@ -5,6 +5,8 @@ namespace CalCities.Collab.Ledger;
 
 internal static class LedgerWords
 {
+    public const string OnlyForItsCaucus = "This entry names members of a caucus that hides seats. Ask its officers or league staff.";
+
     public static string When(LedgerEntry entry) => entry.EnteredLater
         ? $"Entered later: it happened on {California.Date(entry.Happened)}, before the ledger began. "
             + $"The entry shows how the record read on {California.Date(entry.Entered)}."

@@ -261,8 +261,9 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         foreach (var said in new object[] { new HearingEvent.Reported(1, new("202520260AB1"), new(MomentKind.ItemUp, null, null, ""), false, by), new HearingEvent.Struck(1, by), new AlertEvent.Answered(1, AlertAnswer.Met, by) })
         {
             var recorded = new Recorded<object>(new("hearing", "x"), 1, 1, new("c"), 0, new(new("mayor"), null), default, said);
-            Assert.True(RecordOf.City(new("davis"), new CityNames(), [], withDrafts: false).Begin().IsTheirs(recorded));
-            Assert.False(RecordOf.City(new("woodland"), new CityNames(), [new("mayor")], withDrafts: false).Begin().IsTheirs(recorded));
+            Assert.True(RecordOf.City(new("davis"), new CityNames(), [], withDrafts: false, null).Begin().IsTheirs(recorded));
+            Assert.False(RecordOf.City(new("woodland"), new CityNames(), [new("mayor")], withDrafts: false, null)
+                .Begin().IsTheirs(recorded));
         }
     }
 
@@ -275,7 +276,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         (StreamId, object) followed = (new FollowingId(mayor.Value).Stream, new FollowingEvent.Muted(Eq));
         foreach (var (city, clerk, reads) in new[] { (davis, Duty.CityClerk, true), (davis, Duty.Clerk, false), (woodland, Duty.CityClerk, false) })
         {
-            var record = RecordOf.City(city, new CityNames(), [mayor], RecordRights.MayReadDrafts(new Standing("Clerk", null, clerk, []), city, city));
+            var record = RecordOf.City(city, new CityNames(), [mayor], RecordRights.MayReadDrafts(new Standing("Clerk", null, clerk, []), city, city), null);
             Assert.All(ofTheCity, act => Assert.Equal(reads, Holds(record, act)));
             Assert.False(Holds(record, followed));
         }

@@ -43,8 +43,8 @@ public sealed class FirstPostTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await page.InvokeAsync(composer.Instance.OnTyping);
         await As(staff)(new("open-to-all"), new("open"), new ThreadCommand.Open(housing, Bill, "For everyone", Readers.AllMembers));
         await Shows(page, ".talk-head h2", "For everyone");
-        Assert.EndsWith("in Housing. Only that group and league staff can read it.", Words(page.Find("#first-post-readers")),
-            StringComparison.Ordinal);
+        Assert.EndsWith("in Housing.", Words(page.Find("#first-post-readers")), StringComparison.Ordinal);
+        Assert.StartsWith("Current and future members of Housing,", Words(composer.Find(".audience")), StringComparison.Ordinal);
 
         Assert.Null((await composer.Post("Trees first.")).Refusal);
 

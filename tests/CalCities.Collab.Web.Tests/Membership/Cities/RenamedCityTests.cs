@@ -100,7 +100,7 @@ public sealed class RenamedCityTests : PagesOnAHub
         await Hub.CaughtUp();
         var records = Hub.Services.GetRequiredService<RecordQueries>();
         var (names, people) = (await records.Names(Cancel), await records.PeopleOf(Alder, Cancel));
-        var judge = RecordOf.City(Alder, names, people, withDrafts: true).Begin();
+        var judge = RecordOf.City(Alder, names, people, withDrafts: true, null).Begin();
 
         var theirs = await records.Events(Water.Stream, long.MaxValue, Cancel).Where(kept => judge.IsTheirs(kept.Recorded)).Select(kept => kept.Recorded.Actor.Member).ToListAsync(Cancel);
 

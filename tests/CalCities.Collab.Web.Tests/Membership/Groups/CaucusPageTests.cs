@@ -68,6 +68,58 @@ public sealed class CaucusPageTests : PagesOnAHub
     }
 
     [Fact]
+    public async Task She_is_told_who_will_read_and_see_before_she_joins_and_can_hide_her_seat_first_and_show_it_later()
+    {
+        const string Before = "[aria-labelledby=before-joining] > p", Listed = "[aria-labelledby=roster] a[href='/people/mayor']";
+        var outsider = await Hub.Join("outsider", "Mayor", "Ojai");
+        await Send(vice, latino, new GroupCommand.RequireApproval(false));
+        GoTo("tab=settings");
+        await Press(Open(vice, latino), "Open the roster");
+        GoTo("tab=people");
+        var (page, others) = (Open(mayor, latino), Open(outsider, latino));
+        var readers = "Members of the Latino Caucus, any eligible official who chooses to join, league staff and the league’s clerk can "
+            + "read your posts here, by email or in connected apps, but your city’s record download leaves them out. "
+            + "A discussion that is open to all members says so.";
+        await Shows(page, $"{Before}:nth-of-type(-n+2)", readers,
+            "Everyone with an account will see that you belong, on the roster and on your profile.");
+
+        await Press(page, "Hide my seat");
+        await Press(page, "Join");
+        await Shows(page, Before);
+        await Shows(others, "#roster", "Roster 2 seated");
+        await Shows(others, "[aria-labelledby=roster] > p:first-of-type", "Members who hide their seats aren’t listed here.");
+        await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll(Listed)), Patience);
+        Assert.Empty(others.FindAll(Listed));
+
+        await Press(page, "Show my seat");
+        await others.WaitForAssertionAsync(() => Assert.NotEmpty(others.FindAll(Listed)), Patience);
+    }
+
+    [Fact]
+    public async Task Members_are_told_when_staff_open_the_roster()
+    {
+        await Send(staff, latino, new GroupCommand.SetRosterPrivacy(IsPrivate: false));
+
+        await Shows(As<InboxPage>(vice), "a[href$='tab=people'] b",
+            "New: Latino now shows its roster to everyone with an account. Hidden seats stay hidden, so check yours.");
+    }
+
+    [Fact]
+    public async Task The_writing_box_suggests_a_groups_members_only_to_someone_who_writes_there()
+    {
+        Assert.Equal(["vice"], await Suggested(staff));
+        Assert.Empty(await Suggested(mayor));
+
+        async Task<string[]> Suggested(MemberId writer)
+        {
+            var box = Render<Composer>(with => with.AddCascadingValue(Session(writer))
+                .Add(one => one.Thread, new ThreadId("ours")).Add(one => one.Group, latino).Add(one => one.Readers, Readers.GroupOnly)
+                .Add(one => one.Me, writer).Add(one => one.Writing, () => { }));
+            return [.. (await box.InvokeAsync(() => box.Instance.Suggest("ma"))).Select(person => person.Id)];
+        }
+    }
+
+    [Fact]
     public async Task A_groups_lobbyist_is_its_areas_lead_until_staff_name_someone_or_nobody()
     {
         var (eq, other) = (await Hub.Found("eq", "Environmental Quality"), await Hub.Join("other", "Advocate", null, Duty.Staff));

@@ -1,7 +1,11 @@
+using System.Security.Cryptography;
+using System.Text.Json;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace CalCities.Collab.Api.V1;
 
@@ -15,9 +19,8 @@ internal static class GroupsApi
             .WithTags("Groups").WithSummary("All groups").WithDescription("A few dozen: all on one page.");
         v1.MapGet("/groups/{id}", One).Produces<GroupAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Groups")
             .WithSummary("A group").WithDescription("By its short name, such as eq; with an ETag.");
-        v1.MapGet("/groups/{id}/roster", async (GroupQueries groups, string id) => TypedResults.Ok(new PageAnswer<SeatAnswer>(
-                [.. (await groups.Roster(new GroupId(id))).Select(row => new SeatAnswer(row.Member.Value, row.DisplayName, row.Role.ToString()))], null)))
-            .WithTags("Groups").WithSummary("Who sits in a group").WithDescription("Chair, vice chair, then by city: all on one page.");
+        v1.MapGet("/groups/{id}/roster", Roster).WithTags("Groups").WithSummary("Who sits in a group")
+            .WithDescription("Chair, vice chair, then by city: all on one page. A caucus’s hidden seats are left out for outsiders.");
         v1.MapCommands<GroupCommand>("/groups", "group");
         v1.MapGet("/members/{id}", Member).Produces<MemberAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Members")
             .WithSummary("A person's office and seats");
@@ -28,14 +31,32 @@ internal static class GroupsApi
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer(http, topics, new GroupId(id), (view, version) =>
             TypedResults.Ok(new GroupAnswer(
-                view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(), view.Seats.Count,
-                view.SoundingsAreOff)));
+                view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(),
+                view.Seats.Count + view.HiddenSeats, view.SoundingsAreOff)));
 
-    private static Task<IResult> Member(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer(http, topics, new MemberId(id),
+    private static async Task<Ok<PageAnswer<SeatAnswer>>> Roster(HttpContext http, LiveTopics topics, GroupQueries groups, string id)
+    {
+        var seen = (await topics.Read(new GroupId(id), AskingProgram.ViewerOf(http), http.RequestAborted)).View;
+        var rows = seen is null ? [] : VisibleSeats.Among(seen, await groups.Roster(seen.Group));
+        return TypedResults.Ok(new PageAnswer<SeatAnswer>(
+            [.. rows.Select(row => new SeatAnswer(row.Member.Value, row.DisplayName, row.Role.ToString()))], null));
+    }
+
+    private static async Task<IResult> Member(HttpContext http, LiveTopics topics, IGrainFactory grains, string id)
+    {
+        var member = new MemberId(id);
+        if (await Presence.StandingOf(grains, member) is not { } whole)
+            return Versioned.NotFound;
+        var visible = await VisibleSeats.Of(member, whole.Seats, topics, AskingProgram.ViewerOf(http), http.RequestAborted);
+        MemberSeatAnswer[] seats = [.. visible.Select(one => new MemberSeatAnswer(one.Seat.Group.Value, one.Seat.Role.ToString()))];
+
+        // Hiding a seat changes the answer but not the member's version, so the ETag takes in the seats.
+        var shown = BitConverter.ToInt64(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(seats)));
+        return await Versioned.Answer(http, topics, member,
             (view, version) => view.Standing is not { } standing ? Versioned.NotFound : TypedResults.Ok(new MemberAnswer(
-            view.Member.Value, version, standing.DisplayName, standing.Office, standing.City, standing.Duty.ToString(),
-            [.. standing.Seats.Select(seat => new MemberSeatAnswer(seat.Group.Value, seat.Role.ToString()))])));
+                view.Member.Value, version, standing.DisplayName, standing.Office, standing.City, standing.Duty.ToString(), seats)),
+            beside: shown);
+    }
 
     private static Task<IResult> City(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer(http, topics, new CityId(id),

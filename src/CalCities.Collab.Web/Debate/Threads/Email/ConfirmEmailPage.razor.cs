@@ -98,7 +98,7 @@ public sealed partial class ConfirmEmailPage
         var words = PlainText.Lines(form.Text);
         ImmutableArray<Attachment> files = [.. Files.Where(file => form.Files.Contains(file.Hash, StringComparer.Ordinal))];
         if (form.Audience != waiting.Audience)
-            Refuse($"Its readers have changed: {waiting.Audience} can read it. Press the button again to post it.");
+            Refuse($"Its readers have changed. {waiting.WhoReads} Press the button again to post it.");
         else if (!PlainText.Fits(words, ThreadDecider.MaxBodyLength))
             Refuse(PlainText.IsBlank(words) ? ThreadRefusals.EmptyBody : ThreadRefusals.BodyTooLong);
         else if (files.Length > Attachment.MaxPerPost)

@@ -22,6 +22,9 @@ internal sealed record WaitingEmail(string Id, Viewer Author, EmailedPost Post, 
 
     public string Title => View?.Head?.Title ?? Review.Starts!.Title;
 
+    public string WhoReads => ReadersSentence.Of(Group, View?.Head?.Readers == Readers.AllMembers);
+
+    /// <summary>The form sends this back, so that a change of readers since it was shown is noticed.</summary>
     public string Audience => View?.Head?.Readers == Readers.AllMembers ? "All members of the league" : $"{Group.Name} and league staff";
 }
 

@@ -12,10 +12,9 @@ namespace CalCities.Collab.Threads;
 /// <summary>Where a post about a bill goes: a group's open thread on it, or (no <see cref="Thread"/>) one that the post opens.</summary>
 public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, string Title, Readers Readers, ThreadId? Thread)
 {
-    /// <summary>What to tell the writer before they post.</summary>
+    /// <summary>Tells the writer where the post goes. The writing box names its readers.</summary>
     public string Sentence =>
-        (Thread is null ? $"Your post starts the discussion “{Title}” in {GroupName}. " : $"Your post goes to “{Title}” in {GroupName}. ")
-        + (Readers == Readers.AllMembers ? "All members can read it." : "Only that group and league staff can read it.");
+        Thread is null ? $"Your post starts the discussion “{Title}” in {GroupName}." : $"Your post goes to “{Title}” in {GroupName}.";
 
     /// <summary>
     /// One for each group in which someone may write and either has a seat or finds an open thread. The default is first: open threads
@@ -34,7 +33,7 @@ public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, st
     ];
 
     /// <summary>
-    /// The thread to post in, or why none could be opened. It never has other readers than <see cref="Sentence"/> says. Two people who
+    /// The thread to post in, or why none could be opened. It never has other readers than <see cref="Readers"/> says. Two people who
     /// open it at once get the same one.
     /// </summary>
     /// <param name="execute">Sends the writer's command to a thread.</param>

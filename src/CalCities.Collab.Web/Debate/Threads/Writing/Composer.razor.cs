@@ -3,6 +3,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
+using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -151,6 +152,10 @@ public sealed partial class Composer : ScriptComponent
     public async Task<NameToMention[]> Suggest(string? text)
     {
         if (text is not { Length: <= 60 })
+            return [];
+
+        // The group may come from the browser, and its readers are its roster.
+        if (await Presence.StandingOf(Grains, Me) is not { } standing || !ThreadRights.MayWrite(standing, Group))
             return [];
         var readers = await Queries.Mentionable(Group, Readers, text);
         var others = text.Length < 3 ? [] : await Queries.Mentionable(Group, Readers.AllMembers, text);

@@ -72,13 +72,19 @@ public sealed class ApiHub : IAsyncLifetime
     /// <summary>A browser in which anyone with an account is signed in, persona or not.</summary>
     public async Task<HttpClient> BrowserAs(MemberId member)
     {
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, CookieContainer = await CookiesOf(member) };
+        var browser = new HttpClient(handler) { BaseAddress = Address };
+        browser.DefaultRequestHeaders.Add("Accept", "text/html");
+        return browser;
+    }
+
+    public async Task<CookieContainer> CookiesOf(MemberId member)
+    {
         var pass = await Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser on a device", "test");
         var options = Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(CookieAuthenticationDefaults.AuthenticationScheme);
         var cookies = new CookieContainer();
         cookies.Add(Address, new Cookie(options.Cookie.Name!, options.TicketDataFormat.Protect(new AuthenticationTicket(SignedIn.Principal(new(member, pass), member.Value), CookieAuthenticationDefaults.AuthenticationScheme))));
-        var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, CookieContainer = cookies }) { BaseAddress = Address };
-        browser.DefaultRequestHeaders.Add("Accept", "text/html");
-        return browser;
+        return cookies;
     }
 
     /// <summary>Makes an account as the program does.</summary>

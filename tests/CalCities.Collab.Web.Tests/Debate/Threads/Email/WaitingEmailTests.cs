@@ -44,7 +44,8 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         await hub.Do(Group.Chair, Group.Thread, new ThreadCommand.SetReaders(Readers.GroupOnly));
 
         page = await anyone.Press(page, "Post my reply", ("text", "We can."), ("files", rates));
-        Assert.StartsWith("Its readers have changed: Water and league staff", page.Errors().Single(), StringComparison.Ordinal);
+        Assert.StartsWith("Its readers have changed. Current and future members of Water,", page.Errors().Single(),
+            StringComparison.Ordinal);
         Assert.Equal([$"text: {ThreadRefusals.EmptyBody.Sentence}"], (await anyone.Press(page, "Post my reply", ("text", " "))).Errors());
         Assert.Empty(await thread.Replies());
         await anyone.Press(page, "Post my reply");

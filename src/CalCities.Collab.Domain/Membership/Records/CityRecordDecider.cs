@@ -1,0 +1,33 @@
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Records;
+
+/// <summary>No download depends on an earlier one, so there is nothing to remember.</summary>
+[GenerateSerializer, Immutable, Alias("records.state")]
+public sealed record CityRecordState;
+
+/// <summary>Puts each download of a city's record into the log, so that its officials are told.</summary>
+public sealed class CityRecordDecider : IDecider<CityRecordState, CityRecordCommand, CityRecordEvent>
+{
+    public static CityRecordState Initial { get; } = new();
+
+    public static int FoldVersion => 1;
+
+    public static Decision<CityRecordEvent> Decide(CityRecordState state, CityRecordCommand command, Circumstances given)
+    {
+        if (CityRecordRights.Note.Against(Relations.Of(given.Actor)) is { } refusal)
+            return refusal;
+        return command switch
+        {
+            CityRecordCommand.NoteDownload c => new CityRecordEvent.Downloaded(c.ClerkName, c.CityName, c.IncludesCaucuses, c.Officials),
+            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+        };
+    }
+
+    public static CityRecordState Fold(CityRecordState state, Recorded<CityRecordEvent> recorded) => recorded.Event switch
+    {
+        CityRecordEvent.Downloaded => state,
+        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
+    };
+}

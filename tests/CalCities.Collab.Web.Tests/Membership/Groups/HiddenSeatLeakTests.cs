@@ -1,0 +1,249 @@
+using System.IO.Compression;
+using System.Net;
+using AngleSharp.Html.Parser;
+using CalCities.Collab.Api.V1;
+using CalCities.Collab.BillLists;
+using CalCities.Collab.Elections;
+using CalCities.Collab.Feeds;
+using CalCities.Collab.Following;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Groups;
+
+/// <summary>
+/// A council member joins a caucus of the demonstration, writes, meets and votes there. Then every way out is read by an outsider and by
+/// her city's clerk, who must find no link between the two, and by the caucus's chair, who shows that the test looks in the right places.
+/// </summary>
+public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
+{
+    private const string Outsider = "cs-member-02", Secret = "quillwort";
+
+    private static readonly Meetings.Place Hall = new("City hall", "", "", "", true);
+
+    private GroupId caucus;
+    private MemberId her, chair, clerk;
+    private string city = "";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private ThreadId Thread => new($"talk-{caucus}");
+
+    private MeetingId Held => new($"held-{caucus}");
+
+    private MeetingId Coming => new($"coming-{caucus}");
+
+    private ElectionId Election => new($"vote-{caucus}");
+
+    [Theory]
+    [InlineData("harborside", "Isleton", true)]
+    [InlineData("ridgeline", "Tehama", false)]
+    public async Task A_hidden_caucus_member_is_found_nowhere_by_an_outsider_or_by_her_citys_clerk(
+        string name, string home, bool isRosterPrivate)
+    {
+        await Plant(name, home, isRosterPrivate);
+        string[] expected =
+        [
+            $"/groups/{caucus}?tab=people", $"/meetings/{Held}/record", $"/meetings/{Coming}", $"/people/{her}", $"/search?q={city}",
+            $"/api/v1/groups/{caucus}/roster", $"/api/v1/members/{her}", $"{caucus.Stream}", $"{her.Stream}", $"{Held.Stream}",
+            $"{Coming.Stream}", $"{Election.Stream}", "ledger",
+        ];
+
+        Assert.Superset(expected.ToHashSet(), await WhereSheIsFound(chair));
+        Assert.Empty(await WhereSheIsFound(new(Outsider)));
+        Assert.Empty(await WhereSheIsFound(clerk));
+
+        await Do(her, caucus, new GroupCommand.Leave());
+        await hub.CaughtUp();
+        Assert.Empty(await WhereSheIsFound(clerk));
+    }
+
+    [Fact]
+    public async Task Her_citys_record_has_nothing_of_the_caucus_but_hers_and_the_league_clerks_do_and_she_is_told_of_each()
+    {
+        await Plant("lakeshore", "Amador City", isRosterPrivate: true);
+        await Do(her, new ThreadId("open-lakeshore"), Opening(caucus, Readers.AllMembers, Secret));
+        await Do(her, new BillListId("list-one"), new BillListCommand.Create(Secret, Sharing.With(caucus)));
+        await Do(new("staff"), new GroupId("eq"), new GroupCommand.FillSeat(her, Role.Partner));
+        await hub.CaughtUp();
+        await Do(her, new ThreadId("in-committee"), Opening(new("eq"), Readers.GroupOnly, "In committee"));
+        const string Page = "/cities/amador-city/record";
+
+        var citys = await Download(clerk, Page);
+        Assert.Contains("In committee", citys, StringComparison.Ordinal);
+        Assert.Contains("1 thread,", citys, StringComparison.Ordinal);
+        Assert.Contains("This note is the same for every city.", citys, StringComparison.Ordinal);
+        Assert.All([caucus.Value, Secret], word => Assert.DoesNotContain(word, citys, StringComparison.OrdinalIgnoreCase));
+        Assert.Contains("0 thread", await Download(clerk, Page, ("subject", Secret)), StringComparison.Ordinal);
+        foreach (var whole in new[] { await Download(her, "/me/record"), await Download(new("clerk"), Page) })
+            Assert.All([$"{Thread.Stream}", $"{Held.Stream}", Secret], word => Assert.Contains(word, whole, StringComparison.Ordinal));
+
+        await hub.CaughtUp();
+        using var browser = await hub.BrowserAs(her);
+        using var inbox = new HtmlParser().ParseDocument(await Get(browser, "/inbox"));
+        var told = inbox.QuerySelectorAll("a[href='/me/record'] b").Select(notice => notice.TextContent.Trim()).ToList();
+        Assert.Equal(3, told.Count);
+        Assert.EndsWith("The record of Amador City’s officials, which covers you, was downloaded by City Clerk, Amador City.", told[^1],
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_program_that_cached_her_seats_is_told_when_she_hides_one_or_shows_it_again()
+    {
+        await Plant("foothill", "Trinidad", isRosterPrivate: false);
+        using var program = await hub.ProgramOf(Outsider, mayWrite: false);
+        using var before = await program.Open($"/api/v1/members/{her}");
+
+        await Do(her, caucus, new GroupCommand.SetSeatPrivacy(IsHidden: false));
+
+        var (status, body) = await program.Ask($"/api/v1/members/{her}", before.Headers.ETag!.Tag);
+        Assert.Equal((HttpStatusCode.OK, "foothill"), (status, body.GetProperty("seats")[0].GetProperty("group").GetString()));
+    }
+
+    private static ThreadCommand.Open Opening(GroupId group, Readers readers, string words) =>
+        new(group, null, words, readers) { FirstPost = new(new("first"), null, null, Stance.None, words, []) };
+
+    private static async Task<string> Get(HttpClient client, string address)
+    {
+        using var answer = await client.Open(address);
+        Assert.True((int)answer.StatusCode < 500, address);
+        return await answer.Text();
+    }
+
+    private async Task Plant(string name, string home, bool isRosterPrivate)
+    {
+        var (staff, slug) = (new MemberId("staff"), Cities.CityId.OfName(home));
+        (caucus, city) = (new(name), home);
+        her = await hub.Join($"member-of-{slug}", "Council Member", home, Duty.None);
+        clerk = await hub.Join($"clerk-of-{slug}", "City Clerk", home, Duty.CityClerk);
+        chair = await hub.Join($"chair-of-{name}", "Mayor", "Colusa", Duty.None);
+        await Do(staff, caucus, new GroupCommand.Found(name, GroupKind.Caucus, ""));
+        await Do(staff, caucus, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Order = RulesOfOrder.RobertSmallBoard }));
+        await Do(staff, caucus, new GroupCommand.SetRosterPrivacy(isRosterPrivate));
+        await Do(staff, caucus, new GroupCommand.FillSeat(chair, Role.Chair));
+        await Do(staff, caucus, new GroupCommand.FillSeat(her, Role.Member));
+        if (!isRosterPrivate)
+            await Do(her, caucus, new GroupCommand.SetSeatPrivacy(IsHidden: true));
+        foreach (var follower in new[] { new(Outsider), clerk })
+            await Do(follower, FollowingId.Of(follower), new FollowingCommand.Follow(SubjectId.Of(caucus.Stream)));
+        await hub.CaughtUp();
+
+        await Do(her, Thread, Opening(caucus, Readers.GroupOnly, Secret));
+        await Meet();
+        await Do(chair, Coming, new MeetingCommand.Schedule(caucus, "Coming", false, TestClock.Now.AddDays(30), Hall));
+        await Do(her, Coming, new MeetingCommand.SendRegrets());
+        await Do(chair, Coming, new MeetingCommand.Excuse(her));
+        await Do(chair, Election, new ElectionCommand.Plan(new(
+            caucus, "Dues", [], new("Shall we?", QuestionRule.Majority), false, ElectionMethod.Plurality, TieBreak.Lot, false, 1, false,
+            null, null, [])));
+        await Do(chair, Election, new ElectionCommand.Open(1, TestClock.Now.AddDays(20), []));
+        await hub.CaughtUp();
+    }
+
+    private async Task Meet()
+    {
+        (MemberId By, MeetingCommand Command)[] steps =
+        [
+            (chair, new MeetingCommand.Schedule(caucus, $"Gathering of {caucus}", false, TestClock.Now.AddDays(7), Hall)),
+            (chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, []))),
+            (chair, new MeetingCommand.PostAgenda()), (chair, new MeetingCommand.OpenRoll(caucus)),
+            (chair, new MeetingCommand.CheckIn(chair, chair, false)), (her, new MeetingCommand.CheckIn(her, her, false)),
+            (chair, new MeetingCommand.CallToOrder()), (chair, new MeetingCommand.CallItem(1)),
+            (her, new MeetingCommand.MakeMotion(her, MotionKind.Main, new MotionWords(null, "", "to write"))),
+            (chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), (chair, new MeetingCommand.Cast(1, chair, Choice.Yes, 1)),
+            (her, new MeetingCommand.Cast(1, her, Choice.Yes, 1)), (chair, new MeetingCommand.CloseVote(1)),
+            (chair, new MeetingCommand.Adjourn()),
+        ];
+        foreach (var (by, command) in steps)
+            await Do(by, Held, command);
+    }
+
+    /// <summary>The places about the caucus that name her, and the places about her that name the caucus.</summary>
+    private async Task<HashSet<string>> WhereSheIsFound(MemberId reader)
+    {
+        using var browser = await hub.BrowserAs(reader);
+        using var program = await hub.ProgramOf(reader.Value, mayWrite: false);
+        var key = await hub.Services.GetRequiredService<FeedKeys>().Of(reader);
+        string[] ofMeeting =
+        [
+            "", "?view=full", "/record", "/log", "/watch", "/screen", "/wall", "/phone", "/paper", "/packet", "/correct", "/credentials",
+            "/votes.csv",
+        ];
+        string[] ofCaucus =
+        [
+            "/inbox", "/groups", "/meetings", "/ledger", $"/league/{caucus}", $"/threads/{Thread}", $"/elections/{Election}",
+            $"/agendas/{Held}", $"/agendas/{Held}/minutes", $"/feeds/{key}/calendar.ics", $"/feeds/{key}/groups/{caucus}.ics",
+            $"/groups/{caucus}/election", $"/search?q={caucus}", $"/search?q={Secret}", $"/api/v1/search?q={caucus}",
+            .. from tab in new[] { "discussions", "meetings", "bills", "people" } select $"/groups/{caucus}?tab={tab}",
+            .. from meeting in new[] { Held, Coming } from part in ofMeeting select $"/meetings/{meeting}{part}",
+            $"/api/v1/groups/{caucus}", $"/api/v1/groups/{caucus}/roster", $"/api/v1/meetings/{Held}", $"/api/v1/meetings/{Coming}",
+            $"/api/v1/meetings/{Held}/votes",
+        ];
+        string[] ofHer =
+        [
+            $"/people/{her}", $"/directory?q={city}", $"/cities/{Cities.CityId.OfName(city)}", $"/search?q={city}",
+            $"/threads/new?to={her}", $"/api/v1/members/{her}", $"/api/v1/search?q={city}",
+        ];
+
+        HashSet<string> found = [];
+        foreach (var address in ofCaucus.Concat(ofHer))
+            Look(address, await Get(address.StartsWith("/api", StringComparison.Ordinal) ? program : browser, address));
+        var ledger = await hub.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
+        foreach (var row in ledger.About($"{Held.Stream}"))
+        {
+            Look("ledger", await Get(browser, $"/ledger/entries/{row.Number}"));
+            using var receipt = await browser.Open($"/ledger/entries/{row.Number}/receipt.tlog-proof");
+            if (receipt.IsSuccessStatusCode)
+                found.Add("receipt");
+        }
+
+        await using var client = await HubSession.With(hub.Address, await hub.CookiesOf(reader)).Connect(Cancel);
+        foreach (var stream in new[] { caucus.Stream, her.Stream, Thread.Stream, Held.Stream, Coming.Stream, Election.Stream })
+        {
+            await foreach (var message in client.Follow(stream, 0, Cancel).TakeWhile(message => message.Type is "event" or "hidden"))
+                Look($"{stream}", $"{message.Event?.Body.GetRawText()} {message.Event?.Member}");
+        }
+
+        return found;
+
+        void Look(string place, string text)
+        {
+            string[] signs = ofHer.Contains(place) || place == $"{her.Stream}" ? [caucus.Value] : [her.Value, $"Council Member, {city}"];
+            if (signs.Any(sign => text.Contains(sign, StringComparison.OrdinalIgnoreCase)))
+                found.Add(place);
+        }
+    }
+
+    /// <summary>The names and texts of all its files.</summary>
+    private async Task<string> Download(MemberId by, string page, params (string, string)[] limits)
+    {
+        await hub.CaughtUp();
+        using var browser = await hub.BrowserAs(by);
+        using var answer = await browser.Submit(page, $"{page}/download", limits);
+        await using var zip = await ZipArchive.CreateAsync(
+            new MemoryStream(await answer.Content.ReadAsByteArrayAsync(Cancel)), ZipArchiveMode.Read, false, null, Cancel);
+        List<string> texts = [];
+        foreach (var entry in zip.Entries)
+        {
+            using var file = new StreamReader(await entry.OpenAsync(Cancel));
+            texts.AddRange(entry.FullName, await file.ReadToEndAsync(Cancel));
+        }
+
+        return string.Join('\n', texts);
+    }
+
+    private async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        var door = hub.Services.GetRequiredService<IDoor>();
+        var outcome = await door.Execute(Caller.InProcess(by), to, new(Guid.NewGuid().ToString("N")), command, Cancel);
+        Assert.True(outcome is Outcome.Recorded, $"{command}: {outcome}");
+    }
+}
