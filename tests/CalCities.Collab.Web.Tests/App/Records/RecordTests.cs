@@ -276,7 +276,8 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         (StreamId, object) followed = (new FollowingId(mayor.Value).Stream, new FollowingEvent.Muted(Eq));
         foreach (var (city, clerk, reads) in new[] { (davis, Duty.CityClerk, true), (davis, Duty.Clerk, false), (woodland, Duty.CityClerk, false) })
         {
-            var record = RecordOf.City(city, new CityNames(), [mayor], RecordRights.MayReadDrafts(new Standing("Clerk", null, clerk, []), city, city), null);
+            var withDrafts = RecordRights.MayReadDrafts(new Standing("Clerk", null, clerk, []), city, city);
+            var record = RecordOf.City(city, new CityNames(), [mayor], withDrafts, null);
             Assert.All(ofTheCity, act => Assert.Equal(reads, Holds(record, act)));
             Assert.False(Holds(record, followed));
         }

@@ -79,7 +79,7 @@ public sealed class CaucusPageTests : PagesOnAHub
         var (page, others) = (Open(mayor, latino), Open(outsider, latino));
         var readers = "Members of the Latino Caucus, any eligible official who chooses to join, league staff and the league’s clerk can "
             + "read your posts here, by email or in connected apps, but your city’s record download leaves them out. "
-            + "A discussion that is open to all members says so.";
+            + "A discussion that everyone with an account can read says so.";
         await Shows(page, $"{Before}:nth-of-type(-n+2)", readers,
             "Everyone with an account will see that you belong, on the roster and on your profile.");
 
