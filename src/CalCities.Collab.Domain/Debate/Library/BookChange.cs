@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -9,6 +10,10 @@ namespace CalCities.Collab.Library;
 public sealed record PolicyVote(
     MeetingId Meeting, int Motion, int Item, string Body, string Count, DateTimeOffset At, PolicyChange Moved, string Text, GroupId? From)
 {
+    /// <summary>The vote was taken on paper, and entered afterward.</summary>
+    [Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromPaper { get; init; }
+
     internal bool IsSameMotion(PolicyVote other) => (Meeting, Motion, Item) == (other.Meeting, other.Motion, other.Item);
 
     internal bool HasSameWords(PolicyVote other) => (Moved, Text) == (other.Moved, other.Text);

@@ -15,7 +15,7 @@ public sealed class DocumentDecider : IDecider<DocumentView, DocumentCommand, Do
 
     public static DocumentView Initial { get; } = new(Latest: null);
 
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     public static Decision<DocumentEvent> Decide(DocumentView state, DocumentCommand command, Circumstances given)
     {

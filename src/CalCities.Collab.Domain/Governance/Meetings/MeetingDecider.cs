@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 26;
+    public static int FoldVersion => 27;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -35,7 +35,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (_, MeetingCommand.StoreMinutes c) => MinutesRules.StoreMinutes(state, c, given),
         (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, given),
         (var actor, MeetingCommand.ReportElection c) => CredentialRules.ReportElection(state, c, actor),
-        (Actor.Person person, _) => SpeakingRules.ClosingComment(state, Decide(new Turn(state, person, given), command), given.Time),
+        (Actor.Person person, _) => WithAllThatFollows(new Turn(state, person, given), command),
         (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.TakeOver(state, c),
         (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
         (Actor.Policy, MeetingCommand.WithdrawFile c) => FileRules.Withdraw(state, c.Hash, DocketItemRules.ByTheHub),
@@ -47,8 +47,12 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (Actor.Policy, MeetingCommand.NoteChangedSource c) => FactRules.NoteChangedSource(state, c),
         (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, given),
         (Actor.Policy, MeetingCommand.SendReminder c) => InvitationRules.Remind(state, c, given.Time),
+        (Actor.Policy, MeetingCommand.SendStatements) => DisputeRules.SendStatements(state, given),
         _ => MeetingRefusals.OnlyPeople,
     };
+
+    private static Decision<MeetingEvent> WithAllThatFollows(Turn turn, MeetingCommand command) =>
+        DisputeRules.WithSettled(turn, SpeakingRules.ClosingComment(turn.Meeting, Decide(turn, command), turn.Time));
 
     private static Decision<MeetingEvent> Decide(Turn turn, MeetingCommand command) => command switch
     {
@@ -82,6 +86,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.ProposeCorrection c => FactRules.Propose(turn, c),
         MeetingCommand.ConfirmCorrection c => FactRules.Confirm(turn, c),
         MeetingCommand.DropCorrection c => FactRules.Drop(turn, c),
+        MeetingCommand.DisputeEntry c => DisputeRules.Raise(turn, c),
+        MeetingCommand.SendStatements => StatementRights.Send.Otherwise,
 
         MeetingCommand.BeginLateRecord c => LateRecordRules.Begin(turn, c),
         MeetingCommand.ListLateAttendance c => LateRecordRules.ListAttendance(turn, c),
@@ -213,7 +219,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
         LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
         LateRecordEnded => Parts.Whole,
-        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => Parts.None,
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue => Parts.None,
         Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

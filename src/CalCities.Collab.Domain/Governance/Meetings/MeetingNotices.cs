@@ -46,7 +46,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
 
     private const string OpenVote = "open-vote", VotesKey = "vote", MinutesKey = "minutes", SummaryKey = "decisions";
 
-    public static int Version => 3;
+    public static int Version => 4;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {

@@ -51,6 +51,11 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>The text of the final minutes; null while they can change, and where the body approved the log.</summary>
     public MinutesDocument? StoredMinutes { get; private init; }
 
+    /// <summary>What members have disputed in their statements, and no correction has settled.</summary>
+    public ImmutableList<RaisedDispute> Disputes { get; private init; } = [];
+
+    internal ImmutableDictionary<MemberId, ImmutableList<StatementEntry>> Statements { get; private init; } = [];
+
     internal UndoableStep? LastStepForKeeper { get; init; }
 
     internal ImmutableArray<MemberId> AwaitedForKeeper { get; init; } = [];
@@ -76,6 +81,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         var place = view.Record.FindIndex(line => line.Version == corrected.Line);
         return next with { Record = view.Record.SetItem(place, view.Record[place].With(corrected, recorded.Time)) };
     }
+
+    /// <summary>What others recorded in this member's name, oldest first.</summary>
+    public ImmutableList<StatementEntry> StatementOf(MemberId member) => Session is null ? [] : Statements.GetValueOrDefault(member, []);
 
     /// <summary>A sentence for each correction that changed this vote.</summary>
     public IEnumerable<string> CorrectionsOf(int vote)
@@ -116,6 +124,10 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         where ballot.Value.CastBy.Occupant == member
         select (vote.Key, new MemberId(ballot.Key));
 
+    /// <summary>The view of a meeting's corrected steps, without the log.</summary>
+    internal static MeetingView Of(StreamId stream, Meeting state) =>
+        state.Journal.Steps.Aggregate(Blank(stream), (view, step) => view.After(MeetingDecider.FoldStep(view.State, step), step));
+
     private MeetingView After(Meeting state, Recorded<MeetingEvent> step)
     {
         var (isTally, opensAnew) =
@@ -130,17 +142,20 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
             Opened = opensAnew ? step.Version : Opened,
             Ballots = BallotsFold.After(this, (state as Meeting.Sitting)?.Session.Vote, step),
         };
-        return isTally ? next : next with { Proceedings = Proceedings.Add(Proceeding.Of(step, Session, next)) };
+        return isTally ? next : next with
+        {
+            Proceedings = Proceedings.Add(Proceeding.Of(step, Session, next)),
+            Statements = StatementFold.After(this, next, step),
+            Disputes = RaisedDispute.After(Disputes, step),
+        };
     }
 
     /// <summary>All but the log is made again from the corrected steps. The log keeps its lines, and marks those that are wrong.</summary>
     private MeetingView Replayed(Meeting state, MeetingEvent.RecordCorrected e)
     {
-        var again = state.Journal.Steps.Aggregate(
-            Blank(Meeting.Stream), (view, step) => view.After(MeetingDecider.FoldStep(view.State, step), step));
         var wrong = e.Changes.Where(change => change.Steps is not [.., var now] || State.Journal.At(change.Line) is not { } was
             || was.Time != now.At || Kinds.Write(was.Event) != Kinds.Write(now.Event)).Select(change => change.Line).ToHashSet();
-        return again with { State = state, Record = Superseding(wrong) };
+        return Of(Meeting.Stream, state) with { State = state, Record = Superseding(wrong) };
     }
 
     private ImmutableList<RecordLine> Superseding(HashSet<long> wrong) =>

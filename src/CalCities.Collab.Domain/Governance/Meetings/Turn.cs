@@ -47,6 +47,10 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
     /// <summary>The same turn after a first step of it, for a command that does two things.</summary>
     public Turn After(Business business) => this with { Meeting = new Meeting.Sitting(Plan, Session with { Business = business }) };
 
+    /// <summary>The meeting as it will be once these events of this turn are recorded.</summary>
+    public Meeting MeetingAfter(IEnumerable<MeetingEvent> events) => events.Aggregate(Meeting, (meeting, happened) =>
+        MeetingDecider.Fold(meeting, new(Given.To, long.MaxValue, 0, default, 0, By.NameInLog, Time, happened)));
+
     /// <summary>By their place in the group alone.</summary>
     public Refusal? LacksInGroup(Right right) => right.Against(By.Standing.To(Plan.Group));
 

@@ -20,7 +20,7 @@ public sealed class ReferralDecider : IDecider<ReferralView, ReferralCommand, Re
 
     public static ReferralView Initial => ReferralView.Nothing;
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     internal static Decision<ReferralEvent> Unchanged => Decision<ReferralEvent>.Accept();
 

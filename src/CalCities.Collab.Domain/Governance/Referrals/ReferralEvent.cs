@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -73,6 +74,10 @@ public abstract record ReferralEvent
 [GenerateSerializer, Immutable, Alias("referrals.cited-motion")]
 public sealed record CitedMotion(MeetingVote Vote, DateOnly Day, string Text)
 {
+    /// <summary>The vote was taken on paper, and entered afterward.</summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromPaper { get; init; }
+
     public static CitedMotion Of(MeetingId id, MeetingFact meeting, AdoptedMotion motion) =>
-        new(new(id, motion.Vote), California.Day(meeting.Starts), motion.Text);
+        new(new(id, motion.Vote), California.Day(meeting.Starts), motion.Text) { IsFromPaper = motion.IsFromPaper };
 }

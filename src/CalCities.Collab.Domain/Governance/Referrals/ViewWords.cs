@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Referrals;
 
@@ -24,7 +25,12 @@ public static class ViewWords
         _ => throw new UnreachableException($"No words for {stance}."),
     };
 
-    public static string SourceOf(SentView sent) => sent.AdoptedBy is null ? "By its officers" : "By an adopted motion";
+    public static string SourceOf(SentView sent) => sent.AdoptedBy switch
+    {
+        null => "By its officers",
+        { IsFromPaper: true } => $"By an adopted motion, {DecisionWords.FromPaper}",
+        _ => "By an adopted motion",
+    };
 
     public static string TextOf(SentView sent) => sent.AdoptedBy is { } motion ? $"“{motion.Text}” {sent.Reasons}".TrimEnd() : sent.Reasons;
 

@@ -60,6 +60,10 @@ public abstract record PositionCommand : ICommand
         /// <inheritdoc cref="PositionEvent.Resolved.IsRedated" />
         [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsRedated { get; init; }
+
+        /// <summary>The vote was taken on paper, and entered afterward.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsFromPaper { get; init; }
     }
 
     /// <summary>The measure has reached its end, in the Legislature's words; by the hub's rule alone.</summary>

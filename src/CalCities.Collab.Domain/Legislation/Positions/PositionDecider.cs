@@ -28,7 +28,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 13;
+    public static int FoldVersion => 14;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
@@ -149,6 +149,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
             return c.IsRedated && known.At != c.At ? Redate(state, resolved) : Decision<PositionEvent>.Accept();
         return resolved with
         {
+            IsFromPaper = c.IsFromPaper,
             StandsAgain = c.Standing is ResolutionStanding.Rejected or ResolutionStanding.TakenBack ? state.Before(known) : null,
             IsOutdated = c.Standing == ResolutionStanding.Adopted && state.OfCommittees.Any(IsLater),
         };

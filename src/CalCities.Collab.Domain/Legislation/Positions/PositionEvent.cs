@@ -38,6 +38,10 @@ public abstract record PositionEvent
         /// <summary>Only its date was corrected, and with that perhaps its print. It is no new decision.</summary>
         [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsRedated { get; init; }
+
+        /// <summary>The vote was taken on paper, and entered afterward.</summary>
+        [Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsFromPaper { get; init; }
     }
 
     /// <summary>What a body decided elsewhere on that day, as staff entered it. By: the body, with no motion of the hub; Source: where it is written; ForBoard: it goes on the Board's next agenda.</summary>

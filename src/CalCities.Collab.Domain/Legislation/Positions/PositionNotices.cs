@@ -34,7 +34,8 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         {
             PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, PositionWord.Basis(e.Words, body: null)),
             PositionEvent.Resolved { By.Power: GroupPower.Decides } e =>
-                ShowInForce(e is { Standing: ResolutionStanding.Adopted, IsRedated: false } ? e.Words : null, e.By.Name),
+                ShowInForce(e is { Standing: ResolutionStanding.Adopted, IsRedated: false } ? e.Words : null,
+                    e.IsFromPaper ? $"{e.By.Name}, {DecisionWords.FromPaper}" : e.By.Name),
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
             PositionEvent.EntryTakenBack => ShowInForce(null, ""),
             PositionEvent.Inherited { Word: var word } => ShowInForce(
@@ -85,7 +86,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         if (!isAdopted && answer.Standing != ResolutionStanding.Rejected)
             yield break;
         var sentence = $"{DecisionWords.Of(by.Name, isAdopted, isPosition: true, isFinal: true)} "
-            + $"“{InWords(answer.Words.Position!.Value)}” on {view.Number}.";
+            + $"“{InWords(answer.Words.Position!.Value)}” on {view.Number}{(answer.IsFromPaper ? $" ({DecisionWords.FromPaper})" : "")}.";
         foreach (var recommended in view.OfCommittees.Where(word => Answers(view, answer, word)))
         {
             var excerpt = Notice.Shorten($"{recommended.By!.Name} had recommended “{recommended.Words.InWords()}”.");

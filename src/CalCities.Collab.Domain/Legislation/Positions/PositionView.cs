@@ -101,7 +101,13 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
         PositionEvent.Recommended e => view.Say(e.Number, new(recorded.Version, WordKind.Recommendation, e.Words, e.Analysis, e.Print, recorded.Time, e.By, null, ResolutionStanding.Adopted)),
         PositionEvent.TakenUnderPolicy e => view.Say(e.Number, new(recorded.Version, WordKind.UnderPolicy, e.Words, e.Policy, e.Print, recorded.Time, e.By, null, ResolutionStanding.Adopted)),
         PositionEvent.Resolved { IsRedated: true } e => view.Redated(e),
-        PositionEvent.Resolved e => view.Say(e.Number, new(recorded.Version, WordKind.OfABody, e.Words, "", e.Print, e.At, null, e.By, e.Standing) { IsForBoard = e.By.Power == GroupPower.Recommends, Heard = recorded.Time }),
+        PositionEvent.Resolved e => view.Say(e.Number,
+            new(recorded.Version, WordKind.OfABody, e.Words, "", e.Print, e.At, null, e.By, e.Standing)
+            {
+                IsForBoard = e.By.Power == GroupPower.Recommends,
+                Heard = recorded.Time,
+                IsFromPaper = e.IsFromPaper,
+            }),
         PositionEvent.DecisionEntered e => view.Say(e.Number, new(recorded.Version, WordKind.OfABody, e.Words, e.Source, e.Print, PositionWord.On(e.Day), e.Line,
             new(e.By.Group, e.By.Name, e.By.Power, new MeetingId(""), 0, 0, 0), ResolutionStanding.Adopted)
         { IsForBoard = e.ForBoard, Heard = recorded.Time }),
@@ -226,6 +232,10 @@ public sealed record PositionWord(long Said, WordKind Kind, MotionWords Words, s
     /// <summary>When the hub heard of what a body decided; null for staff's own words, which it heard at once.</summary>
     [Id(12)]
     public DateTimeOffset? Heard { get; init; }
+
+    /// <summary>The vote was taken on paper, and entered afterward.</summary>
+    [Id(13), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromPaper { get; init; }
 
     /// <summary>A body decided it elsewhere, and staff entered it: there is no vote of the hub.</summary>
     public bool IsEntered => By is not null && Line is not null;

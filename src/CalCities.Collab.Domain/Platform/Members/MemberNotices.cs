@@ -5,10 +5,10 @@ using static CalCities.Collab.Notices.NoticeAction;
 
 namespace CalCities.Collab.Members;
 
-/// <summary>Puts members into the audience of the league's staff, or of their city.</summary>
+/// <summary>Puts members into the audience of the league's staff or clerks, or of their city.</summary>
 public sealed class MemberNotices : INoticeRules<MemberEvent>
 {
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<MemberEvent> recorded)
     {
@@ -18,7 +18,7 @@ public sealed class MemberNotices : INoticeRules<MemberEvent>
             MemberEvent.Joined e => JoinBy(e.Duty, Standing.HomeOf(e.HomeId, e.City), member),
             MemberEvent.Described e =>
             [
-                new Leave(Audiences.Staff, member), new Leave(Audiences.CityOfficials, member),
+                new Leave(Audiences.Staff, member), new Leave(Audiences.Clerks, member), new Leave(Audiences.CityOfficials, member),
                 .. JoinBy(e.Duty, Standing.HomeOf(e.HomeId, e.City), member),
             ],
             _ => [],
@@ -28,6 +28,7 @@ public sealed class MemberNotices : INoticeRules<MemberEvent>
     private static NoticeAction[] JoinBy(Duty duty, CityId? home, Audience member) => (duty, home) switch
     {
         (Duty.Staff, _) => [new Join(Audiences.Staff, member)],
+        (Duty.Clerk, _) => [new Join(Audiences.Clerks, member)],
         (Duty.None or Duty.CityClerk, { } city) => [new Join(Audiences.OfficialsOf(city), member)],
         _ => [],
     };

@@ -11,6 +11,9 @@ public static class Audiences
 {
     public static Audience.Named Staff { get; } = new("staff");
 
+    /// <summary>The league's clerks, who keep every group's record.</summary>
+    public static Audience.Named Clerks { get; } = new("clerks");
+
     /// <summary>Everyone who can write for a city.</summary>
     public static Audience.Named CityOfficials { get; } = new("officials");
 

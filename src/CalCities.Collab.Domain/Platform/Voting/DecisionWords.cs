@@ -3,6 +3,9 @@ namespace CalCities.Collab.Voting;
 /// <summary>Who decided what, as every page, notice and ledger entry outside the meeting room says it.</summary>
 public static class DecisionWords
 {
+    /// <summary>Follows the result of a vote that the hub didn't see being taken.</summary>
+    public const string FromPaper = "entered afterward from paper";
+
     /// <summary>"Housing recommended", which the motion's words follow.</summary>
     /// <param name="isFinal">The body decides the league's positions, rather than recommends them.</param>
     public static string Of(string body, bool isAdopted, bool isPosition, bool isFinal) => (isAdopted, isPosition, isFinal) switch

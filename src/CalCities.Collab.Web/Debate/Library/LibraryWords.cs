@@ -30,7 +30,8 @@ internal static class LibraryWords
         if (change.IsReversal)
             return $"The vote of {day} no longer stands, but staff had published an edition since. This change takes the vote back.";
         var action = vote.Moved.Action switch { PolicyAction.Add => "add", PolicyAction.Amend => "amend", _ => "repeal" };
-        return $"On {day}, the {vote.Body} voted {$"{vote.Count} to".TrimStart()} {action} it.";
+        var paper = vote.IsFromPaper ? $" The vote was {Voting.DecisionWords.FromPaper}." : "";
+        return $"On {day}, the {vote.Body} voted {$"{vote.Count} to".TrimStart()} {action} it.{paper}";
     }
 
     /// <summary>Empty for a vote that the book simply followed.</summary>

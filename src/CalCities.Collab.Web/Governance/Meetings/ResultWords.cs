@@ -9,6 +9,11 @@ internal static class ResultWords
     public static string Of(VoteDone done) =>
         done is { Stands: true, IsAdopted: true, Apart.IsEmpty: false } ? OfCalendar(done) : OfTheMotion(done);
 
+    /// <summary>Where the result stands without the details of its vote.</summary>
+    public static string Alone(VoteDone done) => Of(done) + PaperNote(done);
+
+    public static string PaperNote(VoteDone done) => done.IsFromPaper ? $" ({DecisionWords.FromPaper})" : "";
+
     private static string OfTheMotion(VoteDone done) => done switch
     {
         { Stands: true, IsAdopted: true, Why.IsByConsent: true } => "adopted without objection",

@@ -56,7 +56,10 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         }
 
         if (session.Vote is not { } vote)
-            return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionEffects.Meaning(room.Plan, session, last)}", result);
+        {
+            return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0,
+                $"Vote {last.Vote.Vote}: {ResultWords.Alone(last)}. {MotionEffects.Meaning(room.Plan, session, last)}", result);
+        }
 
         var tally = SharedTally.Of(room.View);
         var quarter = room.View.IsCut || tally.Voters.IsEmpty ? 0 : 4 * tally.Answered / tally.Voters.Length;

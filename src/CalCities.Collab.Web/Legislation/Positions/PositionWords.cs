@@ -38,6 +38,7 @@ internal static class PositionWords
         _ when word.Import is { IsUndated: true } => "Staff, date unknown, imported",
         _ when word.Import is not null => $"{word.By?.Name ?? "Staff"}, imported",
         WordKind.UnderPolicy => word.RestsOnPolicy() ? "Staff, under existing policy" : "Staff",
+        _ when word.IsFromPaper => $"{word.By!.Name}, {DecisionWords.FromPaper}",
         _ => word.IsEntered ? $"{word.By!.Name}, entered by staff" : word.By!.Name,
     };
 

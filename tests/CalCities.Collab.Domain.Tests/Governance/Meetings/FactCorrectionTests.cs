@@ -85,7 +85,7 @@ public sealed class FactCorrectionTests
     {
         var (may, dayBefore) = (new MeetingId("may"), By.Start.AddDays(-1));
         var words = new MotionWords(null, "", "Approve them") { Approves = may };
-        var posted = Scheduled.Knowing(may.Stream, MeetingDecider.Tell(Over.State)!)
+        var posted = Scheduled.Knowing(may.Stream, (MeetingFact)MeetingDecider.Tell(Over.State)! with { Held = By.Start.AddDays(-30) })
             .Do(Clerk, new AddItem(Item(ItemKind.Action, "Minutes") with { Recommends = words })).Do(Clerk, new PostAgenda());
         var held = Opened(posted.Do(Clerk, new OpenRoll(Eq))).Do(Chair, new CallItem(1))
             .WithMotion(Moves(Ana, MotionKind.Main, words)).VotedBy(Choice.Yes).After.Do(Chair, new Adjourn());

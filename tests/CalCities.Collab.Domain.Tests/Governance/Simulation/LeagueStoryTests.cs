@@ -12,6 +12,24 @@ public sealed class LeagueStoryTests
     }
 
     [Fact]
+    public void Two_officers_who_try_every_command_change_no_ballot_and_no_result_without_telling()
+    {
+        var (stories, ballots, results) = (Effort.Of(everyday: 20, gate: 60, full: 10_000), 0, 0);
+        List<string> faults = [];
+        for (var seed = 0; seed < stories && faults.Count < 5; seed++)
+        {
+            var officers = new InterestedOfficers(seed);
+            if (Record.Exception(officers.Play) is { } fault)
+                faults.Add($"Story {seed}: {fault}");
+            (ballots, results) = (ballots + officers.Differing, results + officers.ChangedResults);
+        }
+
+        TestContext.Current.TestOutputHelper?.WriteLine($"{ballots} ballots differ, and {results} results changed.");
+        Assert.True(faults.Count == 0, string.Join("\n\n", faults));
+        Assert.True(ballots > stories / 2 && results > stories / 10, "The officers got too little done.");
+    }
+
+    [Fact]
     public void A_story_in_which_the_clerk_slips_and_corrects_it_ends_as_it_does_without_the_slip()
     {
         var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(everyday: 35, gate: 70, full: 10_000)), (_, _) => []);

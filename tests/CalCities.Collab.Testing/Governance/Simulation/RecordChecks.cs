@@ -80,6 +80,8 @@ public static class RecordChecks
             var acted = votes.FindLast(vote => vote.Passed && (vote.Decides || vote.SendsOn))
                 ?? votes.FindLast(vote => vote.Decides && vote.Motion.Words.Resolution!.Verdict == Verdict.Approve);
             var expected = acted is null or { Motion.To.Meeting: not null } ? null : Invariant($"{acted.Yes}–{acted.No}");
+            if (expected is not null && meeting.Session!.Votes.ResultOf(acted!.Number)!.IsFromPaper)
+                expected += ", entered afterward from paper";
             var action = resolution.Actions.Find(one => one.Meeting == meeting.Meeting);
             if (action?.Votes != expected)
                 yield return new("The trail has another count", $"{resolution.Name} got {expected}. Its trail says {action?.Votes}.");

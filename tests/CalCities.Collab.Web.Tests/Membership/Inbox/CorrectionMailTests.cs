@@ -62,6 +62,29 @@ public sealed class CorrectionMailTests : HearingMailHost
         Assert.Empty(await SentByDay(2));
     }
 
+    [Fact]
+    public async Task After_a_meeting_one_email_lists_what_others_entered_and_whoever_acted_alone_gets_none()
+    {
+        var body = await SittingBody.On(Host);
+        await Get<IAccountBook>().Keep([(body.Ana, "ana@city.example"), (body.Ben, "ben@city.example")]);
+        await Get<AccountDirectory>().NoteSignedIn(body.Ana, TestClock.Now);
+        await Get<AccountDirectory>().NoteSignedIn(body.Ben, TestClock.Now);
+        await body.OpenVote();
+        await body.Vote(body.Chair, Choice.Yes);
+        await body.Vote(body.Ben, Choice.No);
+        await body.Do(body.Chair, new MeetingCommand.EnterBallot(1, body.Ana, Choice.Yes, 1, Replaces: false));
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
+        await body.Do(body.Chair, new MeetingCommand.Leave(body.Ana));
+        await body.Do(body.Chair, new MeetingCommand.Adjourn());
+
+        Clock.Later = TimeSpan.FromDays(1);
+        var mail = Assert.Single(await Sent(), one => one.Subject.Contains("in your name", StringComparison.Ordinal));
+
+        Assert.Equal("ana@city.example", mail.To);
+        Assert.Matches(
+            $"(?s)- Voted Yes in vote 1: .*Entered by the chair.*- Left at .*That’s not right.*{body.Meeting}.*statement", mail.Text);
+    }
+
     private async Task ReadAll(MemberId member) => await InboxOf(member).MarkAllRead(await Get<RecordQueries>().Head(default));
 
     private async Task<List<string>> SentByDay(int day)

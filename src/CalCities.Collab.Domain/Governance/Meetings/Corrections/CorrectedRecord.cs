@@ -23,9 +23,7 @@ internal static class CorrectedRecord
             DaysMoved = edit.DaysMoved,
         };
         MeetingEvent[] voided = edit.Voids is { } vote ? [Voided(turn, vote, confirmed!)] : [];
-        MeetingEvent[] first = [corrected, .. replay.Recounts(), .. voided];
-        var after = first.Aggregate(before, (meeting, happened) =>
-            MeetingDecider.Fold(meeting, new(turn.Given.To, long.MaxValue, 0, default, 0, turn.By.NameInLog, turn.Time, happened)));
+        var after = turn.MeetingAfter([corrected, .. replay.Recounts(), .. voided]);
 
         var votes = VotesOf(before, after).ToList();
         var changed = votes.FindAll(one => !HaveSameResult(one.Was, one.Now));

@@ -75,4 +75,8 @@ public abstract record FactCorrection
     /// <summary>The vote was taken, and doesn't count. Its item waits for the body again.</summary>
     [GenerateSerializer, Immutable, Alias("facts.void")]
     public sealed record Void(int Vote) : FactCorrection;
+
+    /// <summary>A member says that an entry is wrong, in a way that only an officer can turn into a correction.</summary>
+    [GenerateSerializer, Immutable, Alias("facts.not-right")]
+    public sealed record NotRight : FactCorrection;
 }

@@ -191,6 +191,8 @@ internal sealed partial class FactEditor
         var days = step.Event is CalledToOrder ? California.Day(fact.At).DayNumber - California.Day(was).DayNumber : 0;
         if (Math.Abs(days) > MaxDaysMoved || fact.At > now)
             return FactRefusals.BadFactTime;
+        if (days > 0 && Plan.Minutes.Approved is { } approved && California.Day(fact.At) > California.Day(approved.Adopted))
+            return FactRefusals.ApprovedBeforeHeld;
 
         // The days are added after the edit.
         var at = California.At(California.Day(fact.At).AddDays(-days), California.TimeOf(fact.At));

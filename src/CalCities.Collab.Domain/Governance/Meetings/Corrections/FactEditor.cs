@@ -39,6 +39,7 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
         FactCorrection.Time fact => Time(fact),
         FactCorrection.NeverHappened fact => NeverHappened(fact),
         FactCorrection.Void fact => Void(fact),
+        FactCorrection.NotRight => DisputeRefusals.NeedsAnOfficer,
         _ => FactRefusals.NoSuchFact,
     };
 

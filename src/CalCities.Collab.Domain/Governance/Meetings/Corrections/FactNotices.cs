@@ -1,4 +1,5 @@
 using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Meetings.MeetingEvent;
@@ -14,12 +15,14 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
     public static readonly NoticeType OfYourName = MeetingNotices.BallotCorrected with { Name = "record-corrected" };
     public static readonly NoticeType RestedOnIt = OfYourName with { Name = "source-changed" };
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
+        CorrectionProposed { Proposal.Dispute: { } dispute } e => [AskToAnswer(view, recorded.Version, e, dispute)],
         CorrectionProposed e => [Ask(view, recorded.Version, e)],
-        CorrectionDropped e => [Answered(view, e.Proposal), .. TellProposer(view, e.Proposal, e.By, "declined")],
+        CorrectionDropped e =>
+            [Answered(view, e.Proposal), .. TellProposer(view, e.Proposal, e.By, e.IsSettled ? "made" : "declined", e.Reason)],
         RecordCorrected e => Corrected(view, recorded.Version, e),
         SourceChanged e => [Rested(view, e)],
         _ => [],
@@ -31,12 +34,21 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
         return new(Officers(view), NoticeOf(view, ToConfirm, sentence, e.What, "correct") with { Key = KeyOf(proposal) });
     }
 
-    private static IEnumerable<NoticeAction> TellProposer(MeetingView view, long proposal, Byline by, string answer)
+    /// <summary>The General Assembly has no officers of its own: the Board's lead it.</summary>
+    private static Tell AskToAnswer(MeetingView view, long proposal, CorrectionProposed e, Dispute dispute)
+    {
+        var others = view.Plan!.Group == GroupId.Assembly ? Audiences.Clerks.Plus(Audiences.ChairsOf(GroupId.Board)) : Audiences.Clerks;
+        var asked = dispute.Asked.IsEmpty ? others.Except(Audience.Of(dispute.Makers)) : Audience.Of(dispute.Asked);
+        var sentence = $"{MinutesNames.AsSubject(e.Proposal.By.DisplayName)} disputes an entry in “{view.Plan.Title}”. Please answer.";
+        return new(asked, NoticeOf(view, ToConfirm, sentence, $"{e.Proposal.Reason} {e.What}", "correct") with { Key = KeyOf(proposal) });
+    }
+
+    private static IEnumerable<NoticeAction> TellProposer(MeetingView view, long proposal, Byline by, string answer, string? reason = null)
     {
         if (view.State.Journal.At(proposal)?.Event is not CorrectionProposed proposed)
             return [];
         var sentence = $"{MinutesNames.AsSubject(by.DisplayName)} {answer} your correction to the record.";
-        var notice = NoticeOf(view, Answer, sentence, proposed.What, "correct");
+        var notice = NoticeOf(view, Answer, sentence, reason ?? proposed.What, proposed.Proposal.Dispute is null ? "correct" : "statement");
         return [new Tell(Audience.Of(proposed.Proposal.Member), notice) { Item = 3 }];
     }
 
@@ -50,10 +62,13 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
                 yield return answer;
         }
 
-        if (!e.Members.IsEmpty)
+        var disputed = view.State.Journal.At(e.Confirmed?.Proposal ?? 0)?.Event as CorrectionProposed;
+        var named = e.Members.Where(member => disputed?.Proposal is not { Dispute: not null } own || own.Member != member);
+        foreach (var members in named.GroupBy(member => view.StatementOf(member).IsEmpty))
         {
-            var sentence = $"The record of “{title}” was corrected where it names you. Tell the chair if that is wrong.";
-            yield return new Tell(Audience.Of(e.Members), NoticeOf(view, OfYourName, sentence, e.What, "record")) { Item = 1 };
+            var (next, page) = members.Key ? ("Tell the chair if that is wrong.", "record") : ("Check your entries.", "statement");
+            var notice = NoticeOf(view, OfYourName, $"The record of “{title}” was corrected where it names you. {next}", e.What, page);
+            yield return new Tell(Audience.Of(members), notice) { Item = 1 };
         }
 
         // Each vote's own event corrects its notice. That leaves the summary, which went out at adjournment.

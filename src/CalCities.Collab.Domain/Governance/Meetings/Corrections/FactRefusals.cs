@@ -36,6 +36,9 @@ public static class FactRefusals
     public static readonly Refusal BadFactTime = new("BadFactTime",
         "Enter a time that has passed, and that keeps the meeting’s steps between its call to order and its adjournment.");
 
+    public static readonly Refusal ApprovedBeforeHeld = new("ApprovedBeforeHeld",
+        "Minutes would then be approved before their meeting was held. Enter another day, or correct the other meeting’s day first.");
+
     public static readonly Refusal NotThatItem = new("NotThatItem",
         "What was done can’t be moved to that item. Say that this item was never called, or void its vote, and take the other one up.");
 

@@ -25,6 +25,19 @@ public sealed class FactRights : IRights
         MeetingRights.MayCorrect(standing, group) || Correct.Allows(MeetingRights.ToChair(member, standing, group, session));
 
     public static bool MayConfirm(MemberId member, Standing standing, GroupId group, Session? session, ProposedCorrection proposal) =>
-        member != proposal.Member && MayCorrect(member, standing, group, session)
-        && (proposal.IsByOfficer || MeetingRights.MayPreside(member, standing, group, session));
+        AgainstConfirming(member, standing, group, session, proposal) is null;
+
+    /// <summary>Whoever may confirm a member's dispute may also decline it, and nobody else.</summary>
+    public static Refusal? AgainstConfirming(
+        MemberId member, Standing standing, GroupId group, Session? session, ProposedCorrection proposal)
+    {
+        if (!MayCorrect(member, standing, group, session))
+            return FactRefusals.OnlyOfficersCorrect;
+        if (member == proposal.Member)
+            return FactRefusals.NeedsSecondOfficer;
+        if (proposal.Dispute is { } dispute)
+            return dispute.Makers.Contains(member) ? DisputeRefusals.MadeTheEntry : null;
+
+        return proposal.IsByOfficer || MeetingRights.MayPreside(member, standing, group, session) ? null : FactRefusals.NeedsSecondOfficer;
+    }
 }

@@ -56,15 +56,16 @@ public static class FactRules
     internal static Decision<MeetingEvent> Propose(Turn turn, MeetingCommand.ProposeCorrection c)
     {
         var (plan, session, by) = (turn.Plan, turn.Meeting.ItsSession, turn.By);
+        var ofOfficers = plan.Minutes.Proposed.Values.Select(waiting => waiting.Proposal).Where(one => one.Dispute is null).ToList();
         if (!FactRights.MayCorrect(by.Member, by.Standing, plan.Group, session))
             return FactRefusals.OnlyOfficersCorrect;
         if (Against(turn.Meeting) is { } refusal)
             return refusal;
         if (Cleaned.Reason(c.Reason) is not { } reason)
             return MeetingRefusals.BadReason;
-        if (plan.Minutes.Proposed.Values.Any(waiting => waiting.Proposal.Fact == c.Fact))
+        if (ofOfficers.Exists(waiting => waiting.Fact == c.Fact))
             return Decision<MeetingEvent>.Accept();
-        if (plan.Minutes.Proposed.Count >= MaxProposed)
+        if (ofOfficers.Count >= MaxProposed)
             return FactRefusals.TooManyProposals;
 
         var proposal = ProposalOf(turn, c.Fact, reason);
@@ -79,18 +80,21 @@ public static class FactRules
             return FactRefusals.OnlyOfficersCorrect;
         if (!plan.Minutes.Proposed.TryGetValue(c.Proposal, out var waiting))
             return FactRefusals.NoSuchProposal;
-        if (!FactRights.MayConfirm(by.Member, by.Standing, plan.Group, session, waiting.Proposal))
-            return FactRefusals.NeedsSecondOfficer;
+        if (FactRights.AgainstConfirming(by.Member, by.Standing, plan.Group, session, waiting.Proposal) is { } notTheirs)
+            return notTheirs;
         if (Against(turn.Meeting) is { } refusal)
             return refusal;
         var decision = Apply(turn, waiting.Proposal, c.Proposal);
-        if (decision.Events is [RecordCorrected corrected, ..] && (corrected.Results.Length, corrected.What) != (c.Results, waiting.What))
+        if (decision.Events is [RecordCorrected corrected, ..]
+            && (corrected.Results.Length != c.Results || (waiting.Proposal.Dispute is null && corrected.What != waiting.What)))
             return FactRefusals.EffectChanged;
         return decision;
     }
 
     internal static Decision<MeetingEvent> Drop(Turn turn, MeetingCommand.DropCorrection c)
     {
+        if (turn.Plan.Minutes.Proposed.GetValueOrDefault(c.Proposal)?.Proposal is { Dispute: not null } disputed)
+            return DisputeRules.Drop(turn, c, disputed);
         if (!FactRights.MayCorrect(turn.By.Member, turn.By.Standing, turn.Plan.Group, turn.Meeting.ItsSession))
             return FactRefusals.OnlyOfficersCorrect;
         if (!turn.Plan.Minutes.Proposed.ContainsKey(c.Proposal))
@@ -150,6 +154,9 @@ public static class FactRules
         var editor = new FactEditor(turn.Meeting, proposal, turn.Time);
         if (editor.Apply() is { } refusal)
             return refusal;
-        return CorrectedRecord.Of(turn, editor.Edit, proposal.By, new(number, proposal.Reason, turn.Byline));
+        var decision = CorrectedRecord.Of(turn, editor.Edit, proposal.By, new(number, proposal.Reason, turn.Byline));
+        var isTooEarly = editor.Edit.DaysMoved < 0
+            && decision.Events.Any(one => one is MinutesAdopted { At: { } at } e && MinutesRules.IsBeforeHeld(e.Of, at, turn.Given));
+        return isTooEarly ? FactRefusals.ApprovedBeforeHeld : decision;
     }
 }

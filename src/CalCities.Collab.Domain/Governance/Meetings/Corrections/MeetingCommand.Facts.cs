@@ -24,7 +24,12 @@ public abstract partial record MeetingCommand
 
     /// <summary>Withdraws or declines a proposed correction.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.drop-correction")]
-    public sealed record DropCorrection(long Proposal) : MeetingCommand;
+    public sealed record DropCorrection(long Proposal) : MeetingCommand
+    {
+        /// <summary>Why the entry stands. It is needed only to decline a member's dispute.</summary>
+        [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Reason { get; init; }
+    }
 
     /// <summary>The result that brought an item here has changed; only the hub's own rule says so.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.note-changed-source")]

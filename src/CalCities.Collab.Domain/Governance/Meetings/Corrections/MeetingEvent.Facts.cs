@@ -13,7 +13,16 @@ public abstract partial record MeetingEvent
     public sealed record CorrectionProposed(ProposedCorrection Proposal, string What) : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.correction-dropped.v1")]
-    public sealed record CorrectionDropped(long Proposal, Byline By) : MeetingEvent;
+    public sealed record CorrectionDropped(long Proposal, Byline By) : MeetingEvent
+    {
+        /// <summary>Set where an officer declined a member's dispute.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Reason { get; init; }
+
+        /// <summary>Another correction changed the entry that a member disputed.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsSettled { get; init; }
+    }
 
     /// <summary>
     /// The meeting's steps read otherwise from now on. The earlier events stay in the log. The rest of this command's events tell what
@@ -80,6 +89,10 @@ public sealed record ProposedCorrection([property: JsonConverter(typeof(KindJson
     /// <summary>Where it says that a motion sent its item, if that body or meeting could take it.</summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Destination? To { get; init; }
+
+    /// <summary>Set where a member proposed it from their statement.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dispute? Dispute { get; init; }
 }
 
 [GenerateSerializer, Immutable, Alias("meetings.confirmation")]

@@ -31,6 +31,9 @@ public static class LateRecordRefusals
     public static readonly Refusal MotionPending = new("MotionPending",
         "A motion is still pending on the meeting’s page. Finish its vote there, or withdraw it. Then enter the rest here.");
 
+    public static readonly Refusal HasResult = new("HasResult",
+        "The hub already has a result on this. If it is wrong, open the minutes and press Correct beside it.");
+
     public static readonly Refusal VoteOutsideMeeting = new("VoteOutsideMeeting",
         "The vote’s time is not between the meeting’s beginning and its end. Correct one of them.");
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
@@ -14,6 +15,22 @@ public static class LateRecordRules
         if (meeting is Meeting.Cancelled || (meeting is Meeting.Planned { Plan.Starts: var starts } && starts > now))
             return LateRecordRefusals.NotHeld;
         return meeting.ItsPlan.Minutes.Approved is null ? null : MeetingRefusals.MinutesApproved;
+    }
+
+    /// <summary>
+    /// The meeting has decided this item, or a position on its bill, so paper can't decide it again. A failed calendar decides nothing.
+    /// </summary>
+    public static bool HasResult(Meeting meeting, AgendaItem item)
+    {
+        if (meeting.ItsSession is not { } session)
+            return false;
+
+        return Decisions.IsDecided(session, item.Item)
+            || session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Settles.Contains(item.Item))
+            || Resolutions.Of(meeting.ItsPlan, session).Any(one => one.On.Bill == item.Text.Bill && Stands(one.On, one.Motion));
+
+        bool Stands(Resolution on, int motion) => on.Standing == ResolutionStanding.Adopted || (on.Standing == ResolutionStanding.Rejected
+            && session.Results.Any(done => done.Motion.Motion == motion && done.Motion.Covers.IsEmpty));
     }
 
     /// <summary>The roll's seats, or the group's of today if the roll was never opened.</summary>

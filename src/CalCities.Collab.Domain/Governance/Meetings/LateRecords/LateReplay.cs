@@ -96,6 +96,8 @@ internal sealed class LateReplay
     {
         if (entry.Item == interrupted)
             interrupted = null;
+        if (entry.Vote is not null && ItemsOf(entry).Any(item => LateRecordRules.HasResult(turn.Meeting, item)))
+            refusal = LateRecordRefusals.HasResult;
         Do(new CallItem(entry.Item));
         if (entry.Vote is not { } vote || refusal is not null)
             return;
@@ -117,6 +119,13 @@ internal sealed class LateReplay
         DoAll(cast.OrderBy(ballot => ballot.Seat == record.Officer).Select(ballot => Answer(number, ballot)));
         Do(new CloseVote(number));
         DoAll(seats[SeatVote.Absent].Select(seat => new Return(seat)));
+    }
+
+    /// <summary>An item of the consent calendar stands for all that are on it.</summary>
+    private IEnumerable<AgendaItem> ItemsOf(LateItem entry)
+    {
+        var calendar = meeting.ItsPlan.OnCalendar(Session).ToList();
+        return calendar.Exists(item => item.Item == entry.Item) ? calendar : meeting.ItsPlan.Items.Where(item => item.Item == entry.Item);
     }
 
     private static MeetingCommand Answer(int vote, LateBallot ballot) => ballot.Vote switch

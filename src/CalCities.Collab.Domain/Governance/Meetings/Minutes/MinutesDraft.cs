@@ -52,6 +52,8 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     protected virtual bool HasElectionSection => true;
 
+    protected virtual string FromPaper => $" The vote was {DecisionWords.FromPaper}.";
+
     protected virtual string SetAside => "The item was set aside until later in the meeting.";
 
     private Dictionary<long, long> Unused => field ??= FindUnusedRecusals();
@@ -59,7 +61,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
     public List<MinutesBlock> Write()
     {
         var first = view.Proceedings[0].Version;
-        blocks.AddRange(CorrectionMinutes.OfResults(view));
+        blocks.AddRange([.. DisputeMinutes.OfWaiting(view), .. CorrectionMinutes.OfResults(view)]);
         if (view.Session is not null)
             WriteDecisions(first);
         WriteOpening(first);
@@ -80,7 +82,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
         }
 
         WriteElections();
-        return [.. blocks, .. CorrectionMinutes.OfOtherFacts(view)];
+        return [.. blocks, .. CorrectionMinutes.OfOtherFacts(view), .. DisputeMinutes.OfDeclined(view)];
     }
 
     protected virtual Dictionary<long, string> QuorumChanges() => QuorumMinutes.Changes(view, call);
@@ -96,22 +98,22 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
     private void WriteDecisions(long first)
     {
         var positions = Resolutions.Of(Plan, Session).Where(one => one.On.Standing == ResolutionStanding.Adopted)
-            .Select(one => (one.On.Item, MotionText.Of(one.On.Words)));
+            .Select(one => (one.On.Item, MotionText.Of(one.On.Words), one.On.IsFromPaper));
         var referrals = Session.Results.Where(done => done is { Stands: true, IsAdopted: true, Motion.To: { Meeting: null } })
-            .Select(done => (done.Motion.Item!.Value, $"Referred to {done.Motion.To!.Name}"));
+            .Select(done => (done.Motion.Item!.Value, $"Referred to {done.Motion.To!.Name}", done.IsFromPaper));
         WriteList(1, Session.Power == GroupPower.Recommends ? "Recommended to the Board of Directors" : "Positions taken", positions);
         WriteList(2, "Referrals", referrals);
 
-        void WriteList(int list, string heading, IEnumerable<(int Item, string Words)> decided)
+        void WriteList(int list, string heading, IEnumerable<(int Item, string Words, bool IsFromPaper)> decided)
         {
             var part = ParagraphKey.HeadingPart * (list + 1);
-            foreach (var (place, (item, words)) in decided.Index())
+            foreach (var (place, (item, words, isFromPaper)) in decided.Index())
             {
                 if (place == 0)
                     blocks.Add(new(new(first, part), MinutesBlockKind.Heading, [new(heading)]));
                 var number = Plan.NumberOf(item) is > 0 and var known ? $" (item {known})" : "";
                 blocks.Add(new(new(first, part + place + 1), MinutesBlockKind.Point,
-                    Labeled($"{TitleOf(Plan, item)}{number}.", Ended(words))));
+                    Labeled($"{TitleOf(Plan, item)}{number}.", Ended(words) + (isFromPaper ? FromPaper : ""))));
             }
         }
     }

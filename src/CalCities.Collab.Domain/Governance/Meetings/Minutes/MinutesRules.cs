@@ -121,6 +121,10 @@ internal static class MinutesRules
         return held.HasApprovedMinutes && !isCorrected ? MeetingRefusals.MinutesApproved : null;
     }
 
+    /// <summary>Whether a vote at this time would approve a meeting's minutes on a day before it was held.</summary>
+    public static bool IsBeforeHeld(MeetingId? minutes, DateTimeOffset at, Circumstances given) =>
+        minutes is { } of && given.Fact<MeetingFact>(of.Stream)?.Held is { } held && California.Day(at) < California.Day(held);
+
     /// <summary>The meeting whose minutes an item is about, if any.</summary>
     public static MeetingId? MinutesOf(MeetingPlan plan, int? item) => item is { } at ? plan.Find(at)?.Text.Recommends?.Approves : null;
 

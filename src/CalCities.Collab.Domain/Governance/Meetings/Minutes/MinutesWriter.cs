@@ -111,6 +111,9 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
         BusinessReopened e => Line(CorrectionText.Of(view, e), e.Vote),
 
+        CorrectionProposed { Proposal.Dispute: not null } e => Line($"{e.What} The member says: {e.Proposal.Reason}"),
+        CorrectionDropped { Reason: { } reason } e => Line($"{e.By.DisplayName} declined to correct a disputed entry: {reason}"),
+        CorrectionDropped { IsSettled: true } => Line("The correction settled a member’s dispute"),
         CorrectionProposed e => Line($"{e.Proposal.By.DisplayName} proposed a correction: {e.What}"),
         CorrectionDropped e => Line($"{e.By.DisplayName} dropped a proposed correction"),
         RecordCorrected { Confirmed: { } confirmed } e =>
@@ -118,7 +121,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         RecordCorrected e => Line($"{e.By.DisplayName}: {e.What}"),
         VoteCorrected e => Line($"Vote {e.Vote} as corrected. {string.Join(" ", Session.Wording().Why(e.Why).Take(2))}", e.Vote),
         SourceChanged { AreMinutesFinal: false } e => Line($"“{e.Title}” was changed or withdrawn after the vote on it"),
-        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => [],
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue => [],
 
         ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
         ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),

@@ -22,6 +22,10 @@ public abstract partial record MeetingEvent
         /// <summary>Set instead of a policy for a committee's position on an item without a bill, such as Sponsor: its title.</summary>
         [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Proposal { get; init; }
+
+        /// <summary>The vote was taken on paper, and entered afterward.</summary>
+        [Id(12), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsFromPaper { get; init; }
     }
 }
 
@@ -71,6 +75,6 @@ public static class PolicyMotionRules
            select new MeetingEvent.PolicyDecided(done.Motion.Motion, isOneChange ? 0 : number, plan.Group, plan.GroupName, session.Power,
                words!, why.IsCounted ? FormattableString.Invariant($"{why.Count.Yes}–{why.Count.No}") : "",
                done.Vote.TakenOnPaper ?? done.Vote.Opened, AgendaItem.PolicyCommitteeOf(item?.Source), Stands: true)
-           { Proposal = isProposal ? item!.Text.Title : null },
+           { Proposal = isProposal ? item!.Text.Title : null, IsFromPaper = done.IsFromPaper },
     ];
 }

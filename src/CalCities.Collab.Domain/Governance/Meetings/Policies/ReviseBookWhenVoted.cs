@@ -15,6 +15,6 @@ public sealed class ReviseBookWhenVoted : IPolicy<MeetingEvent, DocumentCommand>
         if (recorded.Event is not MeetingEvent.PolicyDecided { Power: GroupPower.Decides, Words.Policy: { } change } e)
             return [];
         var vote = new PolicyVote(new(recorded.Stream.Key), e.Motion, e.Item, e.GroupName, e.Count, e.At, change, e.Words.Text, e.From);
-        return [new(change.Book.Stream, new DocumentCommand.RecordVote(vote, e.Stands))];
+        return [new(change.Book.Stream, new DocumentCommand.RecordVote(vote with { IsFromPaper = e.IsFromPaper }, e.Stands))];
     }
 }

@@ -141,5 +141,6 @@ public static class ResolutionMotionRules
 
     private static string VotesOf(VoteDone done) => done.Why is { IsCounted: true, Count: var count } why
         ? $"{count.Yes}–{count.No}{(why.FailedDespiteMajority ? $", with {why.Needed} needed" : "")}"
+            + (done.IsFromPaper ? $", {DecisionWords.FromPaper}" : "")
         : "";
 }

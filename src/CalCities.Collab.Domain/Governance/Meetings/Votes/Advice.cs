@@ -6,7 +6,12 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>A motion on a bill, in the words that were voted on.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.adopted-motion")]
-public sealed record AdoptedMotion(int Vote, BillId Bill, string Text);
+public sealed record AdoptedMotion(int Vote, BillId Bill, string Text)
+{
+    /// <inheritdoc cref="VoteDone.IsFromPaper" />
+    [Id(3)]
+    public bool IsFromPaper { get; init; }
+}
 
 /// <summary>What a body that takes no positions, such as a division, has adopted on bills. It can send that on as its view.</summary>
 internal static class Advice
@@ -20,7 +25,7 @@ internal static class Advice
            let item = plan.Subject(number)?.Text
            let words = done.Motion.Covers.IsEmpty ? done.Motion.Words : item?.Recommends
            where item?.Bill is not null && words is { Position: null } && done.OutcomeOn(number) == VoteOutcome.Adopted
-           select new AdoptedMotion(done.Vote.Vote, item!.Bill!.Value, words!.InWords()),
+           select new AdoptedMotion(done.Vote.Vote, item!.Bill!.Value, words!.InWords()) { IsFromPaper = done.IsFromPaper },
     ];
 
     /// <summary>The bills on which something else stands after a vote than before it.</summary>

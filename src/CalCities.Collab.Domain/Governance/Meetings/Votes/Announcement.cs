@@ -10,7 +10,18 @@ public static class Announcement
     internal const int MaxQuoted = 100;
 
     /// <summary>Without a period. It says what the vote did when it was closed, whether or not that stands.</summary>
-    public static string Of(MeetingPlan plan, Session session, VoteDone done)
+    public static string Of(MeetingPlan plan, Session session, VoteDone done) =>
+        OutcomeOf(plan, session, done) + (done.IsFromPaper ? $" ({DecisionWords.FromPaper})" : "");
+
+    /// <summary>"SB 54, Solid waste", “Work program” or "its consent calendar".</summary>
+    public static string MatterOf(MeetingPlan plan, StatedMotion motion)
+    {
+        if (!motion.Covers.IsEmpty)
+            return "its consent calendar";
+        return motion.Item is null ? "a motion" : string.Join("; ", motion.Items.Select(item => TitleOf(plan, item)));
+    }
+
+    private static string OutcomeOf(MeetingPlan plan, Session session, VoteDone done)
     {
         var (body, motion) = (plan.GroupName, done.Motion);
         var on = motion.Item is null ? "" : $" on {MatterOf(plan, motion)}";
@@ -34,14 +45,6 @@ public static class Announcement
         return $"{Verb(motion.Words.Position is not null)} {(words.Length > MaxQuoted ? "a motion" : $"“{words}”")}{on}";
 
         string Verb(bool isPosition) => DecisionWords.Of(body, done.IsAdopted, isPosition, session.Power == GroupPower.Decides);
-    }
-
-    /// <summary>"SB 54, Solid waste", “Work program” or "its consent calendar".</summary>
-    public static string MatterOf(MeetingPlan plan, StatedMotion motion)
-    {
-        if (!motion.Covers.IsEmpty)
-            return "its consent calendar";
-        return motion.Item is null ? "a motion" : string.Join("; ", motion.Items.Select(item => TitleOf(plan, item)));
     }
 
     private static string NotAdopted(MeetingPlan plan, VoteDone done) =>

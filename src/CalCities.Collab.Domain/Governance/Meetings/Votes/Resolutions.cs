@@ -18,6 +18,10 @@ public sealed record Resolution(int Item, BillId Bill, string BillNumber, Motion
     /// <summary>A correction changed nothing but when it was decided.</summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRedated { get; init; }
+
+    /// <summary>The vote was taken on paper, and entered afterward.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromPaper { get; init; }
 }
 
 /// <summary>
@@ -70,7 +74,11 @@ internal static class Resolutions
         if (words?.Position is null)
             return null;
         var standing = StandingOf(session, decided, item.Item);
-        return new(item.Item, bill, item.BillNumber!, words, standing) { TakenOnPaper = decided?.Vote.TakenOnPaper };
+        return new(item.Item, bill, item.BillNumber!, words, standing)
+        {
+            TakenOnPaper = decided?.Vote.TakenOnPaper,
+            IsFromPaper = decided?.IsFromPaper == true,
+        };
     }
 
     /// <summary>What is reconsidered is suspended until its item is decided anew: then it is gone.</summary>

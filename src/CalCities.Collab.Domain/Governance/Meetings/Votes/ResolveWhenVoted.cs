@@ -17,6 +17,6 @@ public sealed class ResolveWhenVoted : IPolicy<MeetingEvent, PositionCommand>
                let motion = new BodyMotion(e.Group, e.GroupName, e.Power, new(recorded.Stream.Key), e.Motion, decided.Item, e.Vote)
                let resolve = new PositionCommand.Resolve(motion, decided.Words, decided.Standing, decided.TakenOnPaper ?? recorded.Time)
                select new PolicyCommand<PositionCommand>(
-                   PositionId.Of(decided.Bill).Stream, resolve with { IsRedated = decided.IsRedated }),
+                   PositionId.Of(decided.Bill).Stream, resolve with { IsRedated = decided.IsRedated, IsFromPaper = decided.IsFromPaper }),
         ];
 }

@@ -33,6 +33,9 @@ internal static class VoteRules
             return MeetingRefusals.NeedsLess;
         if (c is { Method: VoteMethod.Voice, Needs: { } needs } && !VoiceVoteRules.CanDecide(needs))
             return VoiceVoteRefusals.MustBeCounted;
+        if (c.TakenOnPaper is { } taken
+            && motion.Items.Any(item => MinutesRules.IsBeforeHeld(MinutesRules.MinutesOf(turn.Plan, item), taken, turn.Given)))
+            return FactRefusals.ApprovedBeforeHeld;
 
         var rule = Parliamentarian.RuleOf(session, motion.Kind);
         if (c.Needs is not null && c.Needs != (Parliamentarian.ForBylaws(session) ?? BallotMeasureRule.Needed(session)))

@@ -72,6 +72,9 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     /// <summary>Stands: neither voided nor taken up again.</summary>
     public bool Stands => Voided is null && !IsReconsidered;
 
+    /// <summary>It was taken on paper and entered afterward, which is said wherever its result is shown.</summary>
+    public bool IsFromPaper => Vote.TakenOnPaper is not null;
+
     /// <summary>When it was closed, whether or not that stands.</summary>
     public bool IsAdopted => Why?.Outcome == VoteOutcome.Adopted;
 

@@ -14,9 +14,10 @@ public static class AgendaFiles
     {
         foreach (var ending in (string[])["docx", "pdf"])
         {
-            app.MapGet($"/agendas/{{id}}/agenda.{ending}", async (HttpContext http, IGrainFactory grains, string id) =>
+            app.MapGet($"/agendas/{{id}}/agenda.{ending}", async (HttpContext http, LiveTopics topics, IGrainFactory grains, string id) =>
                 await PublicAgenda.Read(grains, new(id)) is { } posted
-                    ? File(http, AgendaPaper.Posted(posted), $"agenda-{id}", ending)
+                    ? File(http, AgendaPaper.Posted(posted, await ResultNotes.Read(topics, posted.Published, http.RequestAborted)),
+                        $"agenda-{id}", ending)
                     : NotFound("Agenda not found. The link may be wrong, or the agenda is not posted yet."));
             app.MapGet($"/agendas/{{id}}/minutes.{ending}", async (HttpContext http, PublicMinutes minutes, string id) =>
                 await minutes.Read(new(id), http.RequestAborted) is { } paper
@@ -34,7 +35,8 @@ public static class AgendaFiles
         if (await http.Viewer() is not { } viewer || !MeetingRights.MayKeep(viewer.Standing, plan.Group))
             return Results.Text(MeetingRefusals.NotYourMeeting.Sentence, statusCode: StatusCodes.Status403Forbidden);
         var letterhead = (await grains.FactOf(LetterheadId.League))?.Text;
-        return File(http, AgendaPaper.Draft(plan, letterhead), $"draft-agenda-{view.Meeting}", ending);
+        var notes = await ResultNotes.Read(topics, plan.Items, http.RequestAborted);
+        return File(http, AgendaPaper.Draft(plan, letterhead, notes), $"draft-agenda-{view.Meeting}", ending);
     }
 
     private static IResult File(HttpContext http, Paper paper, string name, string ending)

@@ -12,7 +12,7 @@ internal static class AgendaPaper
     public const string OnConsent = "Consent items are adopted in one motion, unless a member pulls one.";
 
     /// <summary>The last posted agenda, with the time and place as they are now. It holds nothing that the public may not read.</summary>
-    public static Paper Posted(MeetingFact meeting)
+    public static Paper Posted(MeetingFact meeting, ILookup<int, string> notes)
     {
         var posted = meeting.Postings[^1];
         var revision = meeting.Revision > 1 ? FormattableString.Invariant($"Revision {meeting.Revision}. ") : "";
@@ -26,15 +26,16 @@ internal static class AgendaPaper
         else if (posted.Starts != meeting.Starts || posted.Place != meeting.Place)
             parts.Add(Bold($"The time or place has changed. The posted agenda said: {announced}."));
         parts.Add(Plain($"{revision}Agenda {MeetingWords.Notice(meeting)}"));
-        return new($"Agenda: {meeting.Title}", [.. parts, .. Business(meeting.Published, posted.Letterhead), .. Certificate(posted)]);
+        var business = Business(Items(meeting.Published, notes), posted.Letterhead);
+        return new($"Agenda: {meeting.Title}", [.. parts, .. business, .. Certificate(posted)]);
     }
 
     /// <summary>The agenda as it is being written, numbered as the next posting will be.</summary>
-    public static Paper Draft(MeetingPlan plan, Letterhead? letterhead) => new($"Draft agenda: {plan.Title}",
+    public static Paper Draft(MeetingPlan plan, Letterhead? letterhead, ILookup<int, string> notes) => new($"Draft agenda: {plan.Title}",
     [
         .. Opening(letterhead, plan.GroupName, plan.IsSpecial, plan.Starts, plan.Place),
         Bold(plan.Revision == 0 ? "This agenda has not been posted." : "This is a working copy, not the posted agenda."),
-        .. Business(plan.Items, letterhead),
+        .. Business(Items(plan.Items, notes), letterhead),
     ]);
 
     /// <summary>The standing notices, each under its heading.</summary>
@@ -70,13 +71,14 @@ internal static class AgendaPaper
             yield return Plain("Captions are provided.");
     }
 
-    private static IEnumerable<PaperPart> Business(ImmutableArray<AgendaItem> items, Letterhead? letterhead) => letterhead is null
-        ? Items(items)
-        : [new Heading(1, "Call to order and roll call"), .. Items(items), new Heading(1, "Adjournment"), .. Notices(letterhead)];
+    private static IEnumerable<PaperPart> Business(IEnumerable<PaperPart> items, Letterhead? letterhead) => letterhead is null
+        ? items
+        : [new Heading(1, "Call to order and roll call"), .. items, new Heading(1, "Adjournment"), .. Notices(letterhead)];
 
-    private static IEnumerable<PaperPart> Items(ImmutableArray<AgendaItem> items) =>
+    private static IEnumerable<PaperPart> Items(ImmutableArray<AgendaItem> items, ILookup<int, string> notes) =>
         items.IsEmpty ? [Plain("No items yet.")] : items.SelectMany((item, index) =>
-            Item(item, index + 1, isFirstOnConsent: item == items.FirstOrDefault(first => first.Text.Kind == ItemKind.Consent)));
+            Item(item, index + 1, isFirstOnConsent: item == items.FirstOrDefault(first => first.Text.Kind == ItemKind.Consent))
+                .Concat(notes[item.Item].Select(Bold)));
 
     private static IEnumerable<PaperPart> Item(AgendaItem item, int number, bool isFirstOnConsent)
     {

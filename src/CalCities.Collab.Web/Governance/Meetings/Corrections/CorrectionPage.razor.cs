@@ -8,6 +8,9 @@ namespace CalCities.Collab.Meetings;
 
 public sealed partial class CorrectionPage
 {
+    /// <summary>Each preview replays the meeting, and any member may dispute. The oldest come first.</summary>
+    private const int MostShown = 2 * FactRules.MaxProposed;
+
     private readonly List<(long Number, MeetingEvent.CorrectionProposed Proposed, CorrectionPreview? Shown, Refusal? Against)> waiting = [];
     private readonly Dictionary<MemberId, Byline> holders = [];
     private MeetingView? view;
@@ -27,6 +30,7 @@ public sealed partial class CorrectionPage
         On<ProposeInput>(Propose),
         On<ConfirmInput>(form => Send(new MeetingCommand.ConfirmCorrection(form.Proposal, form.Results), "confirmed")),
         On<DropInput>(form => Send(new MeetingCommand.DropCorrection(form.Proposal), "dropped")),
+        On<DeclineInput>(form => Send(new MeetingCommand.DropCorrection(form.Proposal) { Reason = form.Reason }, "declined")),
     ];
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
@@ -53,6 +57,7 @@ public sealed partial class CorrectionPage
         "proposed" => "The correction waits for a second officer. Nothing changes until it is confirmed.",
         "confirmed" => "The record is corrected.",
         "dropped" => "The correction is dropped.",
+        "declined" => "The entry stands. The member is told why, and the minutes say so.",
         _ => null,
     };
 
@@ -77,7 +82,7 @@ public sealed partial class CorrectionPage
             (preview, refusal) = FactRules.Preview(view, fact, await FactsFor(fact), reader, Now);
         else if (query is { Kind: not "", Fact: null })
             refusal = FactRefusals.NothingToCorrect;
-        foreach (var (number, proposed) in Plan.Minutes.Proposed.Where(_ => !Http.Request.Query.ContainsKey("line")))
+        foreach (var (number, proposed) in Plan.Minutes.Proposed.Where(_ => !Http.Request.Query.ContainsKey("line")).Take(MostShown))
         {
             var (shown, against) = FactRules.Preview(view, proposed.Proposal, reader, Now);
             waiting.Add((number, proposed, shown, against));
@@ -114,9 +119,11 @@ public sealed partial class CorrectionPage
 
     private Task Send(MeetingCommand command, string done) => Send(view!.Meeting, command, $"{Address}?done={done}");
 
-    private sealed record ProposeInput(string Reason);
+    internal sealed record ConfirmInput(long Proposal, int Results);
 
-    private sealed record ConfirmInput(long Proposal, int Results);
+    internal sealed record DeclineInput(long Proposal, string Reason);
+
+    private sealed record ProposeInput(string Reason);
 
     private sealed record DropInput(long Proposal);
 }

@@ -73,6 +73,7 @@ internal static class OutcomeSteps
         string?[] notes =
         [
             plan.Group == thread.Head!.Group ? Compared(thread, item, result) : null, InForce(position, isInForce),
+            meeting.Session!.Votes.ResultOf(result.Vote)!.IsFromPaper ? $"The vote was {DecisionWords.FromPaper}." : null,
             result.Why.FailedDespiteMajority ? $"It needed {result.Why.Rule.Threshold.Words}." : null,
         ];
         return new(heading, $"“{result.Words.InWords()}”", $"{California.Date(result.At)}: {CountOf(result)}",

@@ -31,6 +31,8 @@ internal sealed class MeetingEmails(
             return blocks.IsEmpty ? null : email with { Blocks = blocks, Button = minutes };
         }
 
+        if (rows[0].Type == StatementNotices.Statement)
+            return Statement(email, view.StatementOf(reader.Viewer.Member));
         if (rows[0].Type == MeetingNotices.MinutesFinal)
             return email with { Button = email.Button with { Label = "Read the minutes" } };
         var answer = plan.AnswerOf(reader.Viewer.Member);
@@ -39,6 +41,16 @@ internal sealed class MeetingEmails(
             return null;
         return rows is [{ Type.IsForCalendar: true } only] ? await Invitation(email, reader, view, only) : email;
     }
+
+    private static NoticeEmail? Statement(NoticeEmail email, ImmutableList<StatementEntry> entries) => entries.IsEmpty ? null : email with
+    {
+        Blocks =
+        [
+            MailBlock.Bullets([.. entries.Select(entry => entry.Text)]),
+            MailBlock.Paragraph("If they are right, you don’t need to do anything."),
+        ],
+        Button = email.Button with { Label = "That’s not right" },
+    };
 
     private async Task<NoticeEmail> Invitation(NoticeEmail email, MailReader reader, MeetingView view, InboxRow row)
     {

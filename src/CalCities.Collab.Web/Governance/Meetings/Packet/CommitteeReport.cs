@@ -49,6 +49,7 @@ public sealed record CommitteeReport(
         if (done is null)
             return "The hub has no tally of that vote.";
         var why = done.Apart.FirstOrDefault(apart => apart.Item == by.Item)?.Why ?? done.Why!;
-        return session!.Wording().Why(why)[0] + (done.Motion.Covers.IsEmpty ? "" : " It was on the consent calendar.");
+        return session!.Wording().Why(why)[0] + (done.Motion.Covers.IsEmpty ? "" : " It was on the consent calendar.")
+            + (done.IsFromPaper ? $" It was {Voting.DecisionWords.FromPaper}." : "");
     }
 }

@@ -25,9 +25,9 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         List<PacketItem> items = [];
         foreach (var (index, item) in meeting.Published.Index())
             items.Add(await Read(item, index + 1, sources, cancel));
+        var agenda = AgendaPaper.Posted(meeting, await ResultNotes.Read(topics, meeting.Published, cancel));
         return new(id, IsPublic: true, $"Agenda packet: {meeting.Title}", FootOf(meeting.GroupName, meeting.Starts),
-            [$"{meeting.GroupName}, {California.Appointment(meeting.Starts)}"], AgendaPaper.Posted(meeting), [.. items.Where(HasMore)],
-            links.Origin ?? "");
+            [$"{meeting.GroupName}, {California.Appointment(meeting.Starts)}"], agenda, [.. items.Where(HasMore)], links.Origin ?? "");
     }
 
     /// <summary>The items as they are now, under the numbers that the room uses. Posted is null before the first posting.</summary>
@@ -53,8 +53,10 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         if (posted is not null && plan.IsChanged)
             opening = opening.Add("The agenda has changed since it was posted. The pages after it show the items as they are now.");
         var letterhead = (await topics.Read(LetterheadId.League, viewer, cancel)).View;
+        var notes = await ResultNotes.Read(topics, posted?.Published ?? plan.Items, cancel);
+        var agenda = posted is null ? AgendaPaper.Draft(plan, letterhead, notes) : AgendaPaper.Posted(posted, notes);
         return new(view.Meeting, IsPublic: false, $"Members’ packet: {plan.Title}", $"For members · {FootOf(plan.GroupName, plan.Starts)}",
-            opening, posted is null ? AgendaPaper.Draft(plan, letterhead) : AgendaPaper.Posted(posted), [.. items], links.Origin ?? "");
+            opening, agenda, [.. items], links.Origin ?? "");
     }
 
     private static bool HasMore(PacketItem item) =>

@@ -8,6 +8,8 @@ internal sealed class OldMinutesDraft(MeetingView view, MinutesNames names, Minu
 {
     protected override string NoticedFor => "";
 
+    protected override string FromPaper => "";
+
     protected override string SetAside => NoAction;
 
     protected override bool TellsLackOfQuorum => false;

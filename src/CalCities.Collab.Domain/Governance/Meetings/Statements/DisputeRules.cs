@@ -1,0 +1,118 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A member proposes a correction of what was recorded in their name, and someone who had no part in that answers.</summary>
+internal static class DisputeRules
+{
+    /// <summary>It waits even if it can't be confirmed as it is, and whatever else waits: no officer may keep a member from it.</summary>
+    public static Decision<MeetingEvent> Raise(Turn turn, MeetingCommand.DisputeEntry c)
+    {
+        var (view, member) = (MeetingView.Of(turn.Given.To, turn.Meeting), turn.By.Member);
+        if (view.StatementOf(member).Find(one => one.Key == c.Entry) is not { } entry)
+            return StatementRights.Dispute.Otherwise;
+        if (turn.Plan.Minutes is { AreFinal: true } or { AreTheLog: true })
+            return DisputeRefusals.MinutesAreFinal;
+        if (view.Disputes.Exists(raised => raised.IsAbout(entry)))
+            return DisputeRefusals.DisputedAlready;
+        if (entry.FactOf(c.Says) is not { } fact)
+            return DisputeRefusals.NotAnAnswer;
+        if (ReasonOf(c) is not { } reason)
+            return DisputeRefusals.SayWhatIsWrong;
+
+        // A line names another step where a correction added this one.
+        if (fact is FactCorrection.NeverHappened && !ReferenceEquals(turn.Meeting.Journal.At(entry.Line)?.Event, entry.Step))
+            fact = new FactCorrection.NotRight();
+        var makers = MakersOf(turn.Meeting.Journal, entry);
+        var dispute = new Dispute(entry.Key, entry.Words, c.Says, entry.Items, makers, [.. OfficersOf(turn).Except([member, .. makers])]);
+        var proposal = new ProposedCorrection(fact, reason, member, turn.Byline, IsByOfficer: false, Name: null) { Dispute = dispute };
+        return new CorrectionProposed(proposal, $"{MinutesNames.AsSubject(turn.Byline.DisplayName)} disputes this entry: {entry.Words}");
+    }
+
+    /// <summary>The member withdraws it, or an officer declines it and says why.</summary>
+    public static Decision<MeetingEvent> Drop(Turn turn, MeetingCommand.DropCorrection c, ProposedCorrection proposal)
+    {
+        var (member, standing) = (turn.By.Member, turn.By.Standing);
+        if (member == proposal.Member)
+            return new CorrectionDropped(c.Proposal, turn.Byline);
+        if (FactRights.AgainstConfirming(member, standing, turn.Plan.Group, turn.Meeting.ItsSession, proposal) is { } refusal)
+            return refusal;
+        if (Cleaned.Reason(c.Reason) is not { } reason)
+            return DisputeRefusals.SayWhyDeclined;
+
+        return new CorrectionDropped(c.Proposal, turn.Byline) { Reason = reason };
+    }
+
+    /// <summary>A correction also closes each dispute whose entry it removes, or changes as the member asked.</summary>
+    public static Decision<MeetingEvent> WithSettled(Turn turn, Decision<MeetingEvent> decision)
+    {
+        if (!decision.Events.Any(happened => happened is RecordCorrected or BallotCorrected or RollClosed)
+            || turn.Plan.Minutes.Proposed.Values.All(waiting => waiting.Proposal.Dispute is null))
+            return decision;
+
+        var view = MeetingView.Of(turn.Given.To, turn.MeetingAfter(decision.Events));
+        var settled = from raised in view.Disputes
+                      where raised.Declined is null && !view.StatementOf(raised.Proposal.Member).Exists(one => IsStillDisputed(one, raised))
+                      select new CorrectionDropped(raised.Number, turn.Byline) { IsSettled = true };
+        return Decision<MeetingEvent>.Accept([.. decision.Events, .. settled]);
+    }
+
+    public static Decision<MeetingEvent> SendStatements(Meeting meeting, Circumstances given) =>
+        meeting is Meeting.Sitting && !MeetingView.Of(given.To, meeting).Statements.IsEmpty
+            ? new StatementsDue()
+            : Decision<MeetingEvent>.Accept();
+
+    private static bool IsStillDisputed(StatementEntry entry, RaisedDispute raised) => raised.Dispute.Says == MemberSays.SomethingElse
+        ? raised.IsAbout(entry)
+        : entry.Key == raised.Dispute.Entry && entry.FactOf(raised.Dispute.Says) is not null;
+
+    private static string? ReasonOf(MeetingCommand.DisputeEntry c)
+    {
+        if (c.Says == MemberSays.SomethingElse)
+            return Cleaned.Reason(c.Words);
+        if (PlainText.IsBlank(c.Words ?? ""))
+            return Dispute.WordsOf(c.Says);
+        return Cleaned.Reason(c.Words) is { } more ? $"{Dispute.WordsOf(c.Says)} {more}" : null;
+    }
+
+    private static IEnumerable<MemberId> OfficersOf(Turn turn)
+    {
+        if (turn.Given.Fact<GroupFact>(turn.Plan.Group.Stream) is not { } group)
+            return [];
+
+        var officers = group.Seats.Where(seat => seat.Value.Role is Role.Chair or Role.ViceChair or Role.Clerk)
+            .Select(seat => new MemberId(seat.Key));
+        return group.Secretary is { } secretary && turn.Plan.Group.KeepsOwnRecord() ? officers.Append(secretary) : officers;
+    }
+
+    /// <summary>A record from paper and a correction are each the work of two people.</summary>
+    private static ImmutableArray<MemberId> MakersOf(Journal journal, StatementEntry entry)
+    {
+        var corrections = from step in journal.Steps
+                          let corrected = step.Event as RecordCorrected
+                          where corrected?.Confirmed is not null && corrected.Members.Contains(entry.Member)
+                          let proposed = journal.At(corrected!.Confirmed!.Proposal)
+                          where proposed?.Event is CorrectionProposed { Proposal.Dispute: null }
+                          from one in new[] { step, proposed! }
+                          select one;
+        var steps = journal.Steps.Where(step => Made(step, entry) || (entry.IsLate && IsOfLateRecord(step.Event))).Concat(corrections);
+        return [.. steps.Select(step => step.Actor.Member).OfType<MemberId>().Distinct()];
+    }
+
+    private static bool Made(Recorded<MeetingEvent> step, StatementEntry entry) => step.Event switch
+    {
+        _ when entry.Vote is null => step.Version == entry.Line,
+        Voted e => (e.Vote, e.Seat) == (entry.Vote, entry.Seat),
+        BallotCorrected e => (e.Vote, e.Seat) == (entry.Vote, entry.Seat),
+        MarkedSilent e => (e.Vote, e.Seat) == (entry.Vote, entry.Seat),
+        AllMarkedSilent e => e.Vote == entry.Vote && e.Seats.Contains(entry.Seat),
+        _ => false,
+    };
+
+    private static bool IsOfLateRecord(MeetingEvent step) =>
+        step is LateRecordBegun or LateAttendanceListed or LateItemEntered or LateRecordSubmitted or LateRecordConfirmed;
+}
