@@ -63,9 +63,6 @@ internal sealed class DemoFill(
             : null;
     }
 
-    /// <summary>It keeps the private roster that every caucus begins with.</summary>
-    private static GroupId PrivateCaucus => new("lgbtq");
-
     /// <summary>Returns a sentence for each act that was left out. In an empty database, a refusal is a mistake in the content.</summary>
     private async Task<List<string>> Fill(DemoCalendar calendar, bool isEmpty, CancellationToken cancel)
     {
@@ -150,7 +147,7 @@ internal sealed class DemoFill(
         await AllOf([.. LeagueSeed.Acts(this), .. others.Select(persona => Join(persona))], cancel);
 
         // Before anyone is seated, since whoever joins a private roster stays hidden.
-        foreach (var caucus in League.Groups.Where(group => group.Kind == GroupKind.Caucus && group.Group != PrivateCaucus))
+        foreach (var caucus in League.Groups.Where(group => group.Kind == GroupKind.Caucus && group.Group != Personas.PrivateCaucus))
             await Send(caucus.Group, $"open-roster-{caucus.Group}", new GroupCommand.SetRosterPrivacy(IsPrivate: false), cancel);
         var delegates = from one in Personas.Delegates select new PersonaSeat(one, one.Seats[0], Appointer.Of(CityId.OfName(one.City!)));
         await AllOf([.. Personas.Seats.Concat(delegates).Select(Seat), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancel);

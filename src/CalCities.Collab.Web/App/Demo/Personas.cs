@@ -72,11 +72,14 @@ public static class Personas
         Of("Community Development Director", "planning-and-community-development"), Of("Public Works Director", "public-works"), Of("City Engineer", "public-works"),
     ]);
 
+    /// <summary>It keeps the private roster that every caucus begins with.</summary>
+    internal static GroupId PrivateCaucus => new("lgbtq");
+
     /// <summary>Each caucus seats one of a committee's council members, an office that several hold in every city.</summary>
     private static readonly ImmutableDictionary<int, GroupId> Caucuses = ImmutableDictionary.CreateRange(
     [
         KeyValuePair.Create(30, new GroupId("african-american")), KeyValuePair.Create(32, new GroupId("asian-pacific-islander")),
-        KeyValuePair.Create(33, new GroupId("lgbtq")), KeyValuePair.Create(36, new GroupId("latino")), KeyValuePair.Create(39, new GroupId("womens")),
+        KeyValuePair.Create(33, PrivateCaucus), KeyValuePair.Create(36, new GroupId("latino")), KeyValuePair.Create(39, new GroupId("womens")),
     ]);
 
     /// <summary>All, in the order of the sign-in page; slugs are unique and so are the cities.</summary>
@@ -202,8 +205,17 @@ public static class Personas
         return new Persona(slug, said, from.City, Duty.None, seats.DrainToImmutable());
     }
 
-    private static Persona AlsoInCaucus(int member, Persona persona) =>
-        Caucuses.TryGetValue(member, out var caucus) ? persona with { Seats = persona.Seats.Add(new Seat(caucus, Role.Member)) } : persona;
+    private static Persona AlsoInCaucus(int member, Persona persona)
+    {
+        if (!Caucuses.TryGetValue(member, out var caucus))
+            return persona;
+        var seats = persona.Seats.Add(new Seat(caucus, Role.Member));
+
+        // The private caucus's other members are its appointees, whom the committees' rosters name.
+        if (persona.Slug is "ps-member-30" or "rt-member-30")
+            seats = seats.Add(new Seat(PrivateCaucus, Role.Member));
+        return persona with { Seats = seats };
+    }
 
     private static string Numbered(string slug, int number) => string.Create(CultureInfo.InvariantCulture, $"{slug}-{number:00}");
 

@@ -94,12 +94,6 @@ scripts:
   acts:
   - { at: -2 16:20, by: cs-member-03, do: applications.ask-to-join, with: { group: latino, city: cs-member-03 } }
 
-# The private roster's other members are the caucus's appointees, whom committees' rosters name.
-- stream: group/lgbtq
-  acts:
-  - { at: -9 09:00, by: staff, do: groups.fill-seat, with: { member: rt-member-14, role: Member } }
-  - { at: -9 09:05, by: staff, do: groups.fill-seat, with: { member: ps-member-14, role: Member } }
-
 - stream: group/latino
   acts:
   - { at: -8 09:00, by: staff, do: groups.name-lobbyist, with: { lobbyist: { member: staff, contact: "staff@example.org, 916-555-0142" } } }
