@@ -3,7 +3,6 @@ using CalCities.Collab.Conversations;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;

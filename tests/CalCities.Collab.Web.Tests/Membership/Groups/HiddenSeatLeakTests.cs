@@ -174,7 +174,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         string[] ofMeeting =
         [
             "", "?view=full", "/record", "/log", "/watch", "/screen", "/wall", "/phone", "/paper", "/packet", "/correct", "/credentials",
-            "/votes.csv",
+            "/votes.csv", "/sheets",
         ];
         string[] ofCaucus =
         [
