@@ -56,7 +56,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
             [TellBody(view, Canceled, $"“{view.Plan!.Title}” is canceled.", $"{Schedule(view)}: {e.Reason}")],
         MeetingEvent.VoteOpened { Method: VoteMethod.RollCall, TakenOnPaper: null } or MeetingEvent.Objected
             or MeetingEvent.RollCallDemanded => [CallToVote(view)],
-        MeetingEvent.VoteClosed e => [.. Closed(view, e), StopCalling(view)],
+        MeetingEvent.VoteClosed e => [.. Closed(view, view.Session!.Votes.ResultOf(e.Vote)!), StopCalling(view)],
         MeetingEvent.ItemSent e => [Announce(view, view.Session!.Votes.ResultOf(e.Vote)!) with { IsUpdate = true }],
         MeetingEvent.VoteVoided e => [TakeBack(view, KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
@@ -141,17 +141,16 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     private static Retract StopCalling(MeetingView view) => new(SubjectOf(view), OpenVote);
 
     /// <summary>Only a main motion or its substitute decides anything outside the meeting.</summary>
-    private static NoticeAction[] Closed(MeetingView view, MeetingEvent.VoteClosed e)
+    private static NoticeAction[] Closed(MeetingView view, VoteDone done)
     {
         var (plan, session) = (view.Plan!, view.Session!);
-        var done = session.Votes.ResultOf(e.Vote)!;
         if (Decisions.ReopenedBy(session, done) is not { } reopened)
             return Parliamentarian.Disposes(session, done.Motion.Kind) ? [Announce(view, done)] : [];
         var sentence = $"{plan.GroupName} reconsidered its vote on {Announcement.MatterOf(plan, reopened.Motion)}. It no longer stands.";
         return
         [
             new Retract(SubjectOf(view), KeyOf(reopened.Vote.Vote)),
-            TellBody(view, Reconsidered, sentence, DecisionWords.CountOf(e.Why), KeyOf(e.Vote)) with { Claim = sentence },
+            TellBody(view, Reconsidered, sentence, DecisionWords.CountOf(done.Why!), KeyOf(done.Vote.Vote)) with { Claim = sentence },
         ];
     }
 
@@ -165,15 +164,17 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     }
 
     /// <summary>When a reconsideration is void, the result that it had set aside is shown again.</summary>
-    private static IEnumerable<NoticeAction> StandsAgain(MeetingView view, MeetingEvent.VoteVoided e)
-    {
-        var session = view.Session!;
-        if (session.Votes.ResultOf(e.Vote) is not { IsAdopted: true, Motion: { Kind: MotionKind.Reconsider, Item: { } item } })
-            return [];
-        return session.Results
-            .Where(done => done.Stands && done.Vote.Vote < e.Vote && done.Motion.IsOn(item) && Decisions.Decides(session, done))
-            .TakeLast(1).Select(done => new Restore(SubjectOf(view), KeyOf(done.Vote.Vote)));
-    }
+    private static IEnumerable<NoticeAction> StandsAgain(MeetingView view, MeetingEvent.VoteVoided e) =>
+        view.Session!.Votes.ResultOf(e.Vote) is { IsAdopted: true } voided
+            ? NotReconsidered(view.Session, voided).Select(done => new Restore(SubjectOf(view), KeyOf(done.Vote.Vote)))
+            : [];
+
+    /// <summary>The decision that this vote was to reconsider, if that stands.</summary>
+    private static IEnumerable<VoteDone> NotReconsidered(Session session, VoteDone vote) =>
+        vote.Motion is { Kind: MotionKind.Reconsider, Item: { } item }
+            ? session.Results.Where(done => done.Stands && done.Vote.Vote < vote.Vote.Vote && done.Motion.IsOn(item))
+                .Where(done => Decisions.Decides(session, done)).TakeLast(1)
+            : [];
 
     /// <summary>The member is told, and the notice of the result gets the new count.</summary>
     private static IEnumerable<NoticeAction> Corrected(MeetingView view, MeetingEvent.BallotCorrected e)
@@ -188,17 +189,16 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     }
 
     /// <summary>A new result takes the place of the old one's notice. Otherwise that gets the new count.</summary>
-    private static IEnumerable<NoticeAction> Recounted(MeetingView view, MeetingEvent.VoteCorrected e)
-    {
-        if (e.IsNewResult)
-        {
-            var done = view.Session!.Votes.ResultOf(e.Vote)!;
-            var isTold = done.Stands && Parliamentarian.Disposes(view.Session, done.Motion.Kind);
-            yield return isTold ? Announce(view, done) : TakeBack(view, KeyOf(e.Vote));
-        }
+    private static NoticeAction[] Recounted(MeetingView view, MeetingEvent.VoteCorrected e) =>
+    [
+        .. e.IsNewResult ? NewResult(view, view.Session!.Votes.ResultOf(e.Vote)!) : [],
+        new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why)),
+    ];
 
-        yield return new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why));
-    }
+    /// <summary>A motion to reconsider that turns out otherwise also sets aside or restores the decision before it.</summary>
+    private static NoticeAction[] NewResult(MeetingView view, VoteDone done) => done.Stands && Closed(view, done) is [_, ..] told
+        ? told
+        : [TakeBack(view, KeyOf(done.Vote.Vote)), .. NotReconsidered(view.Session!, done).Select(earlier => Announce(view, earlier))];
 
     /// <summary>Only a roll call records names, so in any other vote everyone present counts as having voted.</summary>
     private static Audience VotersOn(MeetingView view, int vote, int item)

@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 using static CalCities.Collab.Meetings.MeetingPast;
@@ -41,6 +42,21 @@ public sealed class DecidedOnceTests
         var disputed = confirmed.Do(Ben, new DisputeEntry("vote-1", MemberSays.VotedNo, null));
         Assert.All([Clerk, Chair], maker =>
             disputed.When(new ConfirmCorrection(disputed.Log[^1].Version, 0), maker).ThenRefused(DisputeRefusals.MadeTheEntry));
+    }
+
+    [Theory]
+    [InlineData("YYNNN", Choice.Yes, "Environmental Quality reconsidered its vote on SB 54, Solid waste. It no longer stands.")]
+    [InlineData("YYYNN", Choice.No, "Environmental Quality recommended “Support” on SB 54, Solid waste.")]
+    public void The_group_is_told_when_a_correction_turns_a_motion_to_reconsider(string answers, Choice truly, string sentence)
+    {
+        var moved = FactCorrectionTests.Called(Debated, "YYYYY").WithMotion(Moves(Cal, MotionKind.Reconsider));
+
+        var log = FactCorrectionTests.Corrected(
+            FactCorrectionTests.Called(moved, answers), new FactCorrection.Ballot(2, Ana.Member, truly)).Log;
+
+        var last = (int)log.Last(one => one.Event is MeetingEvent.VoteCorrected).Version;
+        var told = NoticeLines.ActionsFor<MeetingNotices, MeetingEvent, MeetingView>(log[..last]).OfType<NoticeAction.Tell>();
+        Assert.Equal(sentence, Assert.Single(told).Notice.Sentence);
     }
 
     [Fact]
