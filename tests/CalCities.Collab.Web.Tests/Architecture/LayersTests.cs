@@ -87,7 +87,7 @@ public sealed class LayersTests
     /// <summary>
     /// A slice names another's ids, and its facts (what Tell gives and deciders read) with the values that they are made of.
     /// Whoever follows another slice's events names those too: a policy, which answers them with commands of its own (called …When…, or an
-    /// IPolicy), and an index, which lists across streams (an IIndex).
+    /// IPolicy), an index, which lists across streams (an IIndex), and a check in the door, for which an index could be too late.
     /// The kernel is every slice's, and is held to the same rule. So are the rules of voting: arithmetic and rules of order, which record nothing and
     /// decide about no stream, and which every slice that takes a vote must count alike; and the form of the Legislature's extract, from which several
     /// slices read tables of their own; and search, to which each slice says what is to be found of it.
@@ -177,7 +177,7 @@ public sealed class LayersTests
 
     private static bool Follows(Type type) =>
         type.Name.Contains("When", StringComparison.Ordinal)
-        || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules")
+        || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules" or "ICommandCheck`1")
         || type.GetInterfaces().Any(face => face.IsGenericType && (face.GetGenericTypeDefinition() == typeof(IPolicy<,>) || face.GetGenericTypeDefinition() == typeof(IDeadline<,>)));
 
     /// <summary>CalCities.Collab.Kernel.Log is the kernel's.</summary>

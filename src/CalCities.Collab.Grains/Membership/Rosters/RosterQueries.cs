@@ -46,8 +46,7 @@ public sealed class RosterQueries(IHubDatabase database)
                 where m.body_city is not null and m.suspended = 0 order by m.body_city, m.member
                 """, cancellationToken: cancel));
         return rows
-            .Where(row => row.Home != row.BodyCity
-                || (row.Body == LocalBody.Council && !CouncilOffices.Includes(row.Office, new CityId(row.BodyCity))))
+            .Where(row => !new LocalBody(new(row.BodyCity), row.Body).Fits(row.Office, row.Home is null ? null : new CityId(row.Home)))
             .Select(row => new DoubtfulSeat(new(row.Member), string.Join(", ", new[] { row.Name, row.Office, row.City }.OfType<string>()),
                 new(new(row.BodyCity), row.Body), row.CityName))
             .ToImmutableArray();

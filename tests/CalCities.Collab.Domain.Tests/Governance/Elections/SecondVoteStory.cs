@@ -73,7 +73,7 @@ internal sealed class SecondVoteStory
         }
     }
 
-    private T Pick<T>(params IReadOnlyList<T> among) => among[random.Next(among.Count)];
+    private T Pick<T>(params T[] among) => among[random.Next(among.Length)];
 
     private void Check(bool holds, string fault)
     {
@@ -141,7 +141,7 @@ internal sealed class SecondVoteStory
         {
             var fact = Pick<FactCorrection>(
                 new FactCorrection.Absent(seat), new FactCorrection.Attended(seat, person, false, null, room.Hub.Now.AddSeconds(-2)),
-                new FactCorrection.OtherMember(seat, new(Pick(Opponents))), new FactCorrection.Member(line.Version, seat),
+                new FactCorrection.OtherMember(seat, new(Pick([.. Opponents]))), new FactCorrection.Member(line.Version, seat),
                 new FactCorrection.NeverHappened(line.Version));
             if (room.Correct(fact) is not null)
                 return;
