@@ -140,7 +140,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await using Visitor voter = await chromium.Visit(hub.Address), silent = await chromium.Visit(hub.Address);
         await voter.SignIn(SmallCommittee.Members[1].Value, "/me/votes");
         var vote = $"main a[href='/meetings/{committee.Meeting}/record']";
-        await Expect(voter.Page.Locator(vote)).ToContainTextAsync("You voted No. The motion did not carry.");
+        await Expect(voter.Page.Locator(vote)).ToContainTextAsync("You voted No, entered by the clerk. The motion did not carry.");
         await silent.SignIn(absent.Value, "/me/votes");
         await Expect(silent.Page.Locator("h1")).ToHaveTextAsync("Your votes");
         await Expect(silent.Page.Locator(vote)).ToHaveCountAsync(0);

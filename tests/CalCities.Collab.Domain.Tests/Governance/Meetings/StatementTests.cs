@@ -61,6 +61,42 @@ public sealed class StatementTests
     }
 
     [Fact]
+    public void A_member_is_told_when_others_replace_or_drop_the_members_own_No_on_a_consent_item()
+    {
+        var opposed = InSession.Do(Chair, new CallItem(2)).Do(Cal, new Except(3, Cal.Member, Choice.No));
+        var replaced = opposed.Do(Clerk, new Except(3, Cal.Member, Choice.Yes));
+        var dropped = opposed.Do(Clerk, new StepOut(Cal.Member)).WithMotion(Moves(Ana, MotionKind.Main))
+            .Do(Chair, new OpenVote(1, VoteMethod.RollCall))
+            .AllVote(1, 1, [.. Seated.Remove(Cal).Select(person => (person, Choice.Yes))]).Do(Chair, new CloseVote(1));
+
+        Assert.Equal(["Voted Yes, on Work program. Entered by the clerk. It replaced No."], Entries(replaced, Cal));
+        Assert.Equal("Was marked as away, so the No on Work program was not counted. Entered by the clerk.", Entries(dropped, Cal).Last());
+        var disputed = replaced.Do(Cal, new DisputeEntry(replaced.View().StatementOf(Cal.Member)[0].Key, MemberSays.NeverHappened, null));
+        var preview = FactRules.Preview(disputed.View(), disputed.View().Disputes[0].Proposal, Chair, Starts).Preview!;
+        Assert.Contains("on item 3 (Work program)", preview.Corrected.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_entry_that_is_taken_back_leaves_no_trace_on_the_members_own_ballot_and_a_void_vote_says_so()
+    {
+        var restored = VoteOpen.Do(Cal, Votes(Cal, Choice.No)).Do(Clerk, new EnterBallot(1, Cal.Member, Choice.Yes, 1, Replaces: true))
+            .Do(Clerk, new TakeOutBallot(1, Cal.Member, Choice.Yes));
+
+        Assert.True(restored.View().BallotOf(1, Cal.Member) is { Choice: Choice.No, IsEntered: false, Before: null });
+        Assert.EndsWith("This vote is void.", Entries(Carried.Do(Chair, new VoidVote(1, "A slip")), Cal).Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_dispute_stays_with_an_entry_that_is_corrected_to_something_else()
+    {
+        var changed = Over.Do(Cal, WasAbsent with { Says = MemberSays.VotedNo })
+            .Do(Clerk, new ProposeCorrection(new FactCorrection.Ballot(1, Cal.Member, Choice.Abstain), "Misheard"));
+        var view = changed.Do(Chair, new ConfirmCorrection(changed.Log[^1].Version, Results: 1)).View();
+
+        Assert.True(Assert.Single(view.Disputes).IsAbout(view.StatementOf(Cal.Member)[^1]));
+    }
+
+    [Fact]
     public void A_meeting_that_nobody_adjourns_sends_its_statements_all_the_same()
     {
         var closed = Carried.Log.Last(one => one.Event is MeetingEvent.VoteClosed);

@@ -14,7 +14,7 @@ public sealed class ResultNotesTests
     private readonly Simulation.League league = new();
 
     [Fact]
-    public async Task A_recommendation_from_paper_is_marked_and_a_dispute_is_shown_until_it_is_answered()
+    public async Task A_recommendation_from_paper_is_marked_and_a_dispute_is_shown_with_what_came_of_it()
     {
         league.Play(new Step(Deed.EnterFromPaper, 0, 0, 0));
         var held = league.Meetings.Single(meeting => meeting.State is Meeting.Adjourned).Meeting;
@@ -27,7 +27,7 @@ public sealed class ResultNotesTests
 
         var declined = new MeetingCommand.DropCorrection(league.View(held).Disputes[0].Number) { Reason = "The sheet says so" };
         Assert.Null(league.Hub.Send(held.Stream, declined, By.Person("second-clerk", Duty.Clerk)));
-        Assert.Equal([FromPaper], await Notes());
+        Assert.EndsWith("An officer declined to correct it.", (await Notes()).Last(), StringComparison.Ordinal);
     }
 
     private async Task<IEnumerable<string>> Notes()

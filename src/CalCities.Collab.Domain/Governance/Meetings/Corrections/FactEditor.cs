@@ -243,7 +243,9 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
 
     private string VoteName(VoteDone done) => Invariant($"vote {done.Vote.Vote} ({Announcement.MatterOf(Plan, done.Motion)})");
 
-    private string During(int place) => Before(place).Item is { } item ? $" on {ItemOf(Plan, item)}" : "";
+    /// <summary>A step that names an item may come while another is up.</summary>
+    private string During(int place) =>
+        (Facts.ItemNamedBy(Steps[place].Event) ?? Before(place).Item) is { } item ? $" on {ItemOf(Plan, item)}" : "";
 
     private static HashSet<(int Vote, MemberId Seat)> TypedBy(MemberId member, Journal journal) =>
     [

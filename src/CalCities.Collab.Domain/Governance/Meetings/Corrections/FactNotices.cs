@@ -12,8 +12,8 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
 {
     public static readonly NoticeType ToConfirm = LateRecordNotices.ToConfirm with { Name = "correction-to-confirm" };
     public static readonly NoticeType Answer = ToConfirm with { Name = "correction-answered" };
-    public static readonly NoticeType OfYourName = MeetingNotices.BallotCorrected with { Name = "record-corrected" };
-    public static readonly NoticeType RestedOnIt = OfYourName with { Name = "source-changed" };
+    public static readonly NoticeType OfYourName = StatementNotices.Statement with { Name = "record-corrected" };
+    public static readonly NoticeType RestedOnIt = MeetingNotices.BallotCorrected with { Name = "source-changed" };
 
     public static int Version => 3;
 
@@ -48,7 +48,8 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
         if (view.State.Journal.At(proposal)?.Event is not CorrectionProposed proposed)
             return [];
         var sentence = $"{MinutesNames.AsSubject(by.DisplayName)} {answer} your correction to the record.";
-        var notice = NoticeOf(view, Answer, sentence, reason ?? proposed.What, proposed.Proposal.Dispute is null ? "correct" : "statement");
+        var page = proposed.Proposal.Dispute is null ? "correct" : "statement";
+        var notice = NoticeOf(view, Answer, sentence, reason is null ? proposed.What : $"“{reason}” {proposed.What}", page);
         return [new Tell(Audience.Of(proposed.Proposal.Member), notice) { Item = 3 }];
     }
 

@@ -12,7 +12,7 @@ public static class Facts
         Moved e => $"made the {MotionMinutes.NameOf(e.Kind)}",
         Seconded => "seconded the motion",
         ItemPulled => "pulled an item from the consent calendar",
-        Excepted e => $"voted {e.Choice} on one item of the consent calendar",
+        Excepted e => $"voted {e.Choice} apart from the consent calendar",
         PointRaised => "raised a point of order",
         Nominated e => $"nominated {e.Name}",
         Objected or RollCallDemanded { Seat: not null } => "asked for a roll call",
@@ -79,6 +79,15 @@ public static class Facts
             _ => steps[place].Time,
         };
     }
+
+    internal static int? ItemNamedBy(MeetingEvent step) => step switch
+    {
+        Recused e => e.Item,
+        RecusalTakenBack e => e.Item,
+        ItemPulled e => e.Item,
+        Excepted e => e.Item,
+        _ => null,
+    };
 
     /// <summary>-1 before the call to order, and when it was undone.</summary>
     internal static int PlaceOfCall(List<Recorded<MeetingEvent>> steps)

@@ -20,7 +20,7 @@ public static class DisputeRefusals
         "These minutes are approved. To change them, move to amend them at the group’s next meeting.");
 
     public static readonly Refusal MadeTheEntry = new("MadeTheEntry",
-        "You entered or confirmed this entry, so another officer or the league’s clerk answers. You can propose a correction yourself.");
+        "You had a part in this member’s entries, so another officer or the league’s clerk answers. You can propose a correction.");
 
     public static readonly Refusal SayWhyDeclined = new("SayWhyDeclined",
         $"Tell the member why the entry stands, in up to {MeetingLimits.MaxReasonLength} characters.");

@@ -66,9 +66,10 @@ internal static class DisputeRules
             ? new StatementsDue()
             : Decision<MeetingEvent>.Accept();
 
-    private static bool IsStillDisputed(StatementEntry entry, RaisedDispute raised) => raised.Dispute.Says == MemberSays.SomethingElse
-        ? raised.IsAbout(entry)
-        : entry.Key == raised.Dispute.Entry && entry.FactOf(raised.Dispute.Says) is not null;
+    private static bool IsStillDisputed(StatementEntry entry, RaisedDispute raised) => raised.IsAbout(entry)
+        && (raised.Dispute.Says == MemberSays.SomethingElse
+            ? entry.Words == raised.Dispute.Words
+            : entry.FactOf(raised.Dispute.Says) is not null);
 
     private static string? ReasonOf(MeetingCommand.DisputeEntry c)
     {

@@ -13,7 +13,9 @@ public sealed record RaisedDispute(long Number, ProposedCorrection Proposal, str
     /// <summary>Null while it waits.</summary>
     public CorrectionDropped? Declined { get; init; }
 
-    public bool IsAbout(StatementEntry entry) => (Proposal.Member, Dispute.Entry, Dispute.Words) == (entry.Member, entry.Key, entry.Words);
+    /// <summary>Once it is declined, an entry that changes can be disputed anew.</summary>
+    public bool IsAbout(StatementEntry entry) =>
+        (Proposal.Member, Dispute.Entry) == (entry.Member, entry.Key) && (Declined is null || Dispute.Words == entry.Words);
 
     internal static ImmutableList<RaisedDispute> After(ImmutableList<RaisedDispute> all, Recorded<MeetingEvent> step) => step.Event switch
     {

@@ -39,6 +39,8 @@ public sealed record StatementEntry(MemberId Member, string Key, string Words, s
         (MemberSays.VotedYes, Voted or MarkedSilent) => Ballot(Choice.Yes),
         (MemberSays.VotedNo, Voted or MarkedSilent) => Ballot(Choice.No),
         (MemberSays.Abstained, Voted or MarkedSilent) => Ballot(Choice.Abstain),
+        (MemberSays.VotedYes, Excepted { Choice: not Choice.Yes }) or (MemberSays.VotedNo, Excepted { Choice: not Choice.No })
+            or (MemberSays.Abstained, Excepted { Choice: not Choice.Abstain }) => new FactCorrection.NotRight(),
         (MemberSays.DidNotVote, Voted) => Ballot(null),
         (MemberSays.NeverHappened, null or CheckedIn or Voted or MarkedSilent) => null,
         (MemberSays.NeverHappened, Recused e) => new FactCorrection.Recusal(Seat, e.Item, Interest: null),

@@ -23,7 +23,9 @@ internal static class StatementFold
 
         var entries = step.Event switch
         {
-            VoteClosed e => OfBallots(after, e.Vote).Concat(OfSilences(after, e.Vote)),
+            VoteClosed e => OfBallots(after, e.Vote).Concat(OfSilences(after, e.Vote)).Concat(OfUncounted(before, step)),
+            VoteVoided e => before.Statements.Values.SelectMany(own => own).Where(entry => entry.Vote == e.Vote)
+                .Select(entry => entry with { Source = $"{entry.Source} This vote is void.".TrimStart() }),
             BallotCorrected e => OfBallots(after, e.Vote),
             CheckedIn e => OfCheckIn(session.Roll, e, step),
             _ => OfAct(before.Plan!, session, step),
@@ -72,6 +74,17 @@ internal static class StatementFold
         }
     }
 
+    /// <summary>A No or an abstention on a consent item is dropped if its member is marked as away when the calendar is voted on.</summary>
+    private static IEnumerable<StatementEntry> OfUncounted(MeetingView before, Recorded<MeetingEvent> step) =>
+        from item in before.Session!.Top?.Covers ?? []
+        from exception in before.Session!.Business.ExceptionsOn(item)
+        let seat = before.Session!.Roll.Find(new(exception.Key))
+        where exception.Value != Choice.Yes && seat is { IsPresent: false, Occupant: not null }
+        let away = before.StatementOf(seat!.Occupant!.Value).FindLast(entry => entry.Step is SteppedOut or Left)
+        where away is not null
+        let words = $"Was marked as away, so the {exception.Value} on {TitleOf(before.Plan!, item)} was not counted."
+        select away with { Key = Invariant($"{step.Version}-uncounted-{item}"), Words = words, Items = [item] };
+
     private static StatementEntry OfVote(MeetingView view, VoteDone done, MemberId member, MemberId seat, string act, string source)
     {
         var (number, motion) = (done.Vote.Vote, done.Motion);
@@ -114,9 +127,15 @@ internal static class StatementFold
         if (member is null || ActOf(session, step) is not { } act)
             return [];
 
-        var item = ItemOf(session, happened);
+        var item = happened is SteppedOut or Returned or Left ? null : Facts.ItemNamedBy(happened) ?? session.Item;
         var entry = Entered(roll, step, member.Value, seat!.Value, item is { } on ? $"{act}, on {TitleOf(plan, on)}" : act);
-        return entry is null ? [] : [entry with { Items = item is null ? [] : [item.Value] }];
+        if (entry is null)
+            return [];
+
+        var replaced = happened is Excepted apart && session.Business.ExceptionOf(apart.Item, apart.Seat) is not Choice.Yes and var was
+            ? $" It replaced {was}."
+            : "";
+        return [entry with { Source = entry.Source + replaced, Items = item is null ? [] : [item.Value] }];
     }
 
     /// <summary>Null for a step that records no attendance, motion or vote.</summary>
@@ -138,16 +157,6 @@ internal static class StatementFold
         PointRaised => "Raised a point of order",
         Objected or RollCallDemanded => "Asked for a roll call",
         _ => null,
-    };
-
-    private static int? ItemOf(Session session, MeetingEvent step) => step switch
-    {
-        SteppedOut or Returned or Left => null,
-        Recused e => e.Item,
-        RecusalTakenBack e => e.Item,
-        ItemPulled e => e.Item,
-        Excepted e => e.Item,
-        _ => session.Item,
     };
 
     /// <summary>Null if the member took the step.</summary>

@@ -65,7 +65,10 @@ internal static class BallotsFold
     {
         var roll = before.Session!.Roll;
         var isEntered = open.Entered.Contains(e.Seat) && roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves;
-        return new(e.Choice, Receipts.Of(recorded), isEntered, before.BallotOf(e.Vote, e.Seat)?.Choice)
+
+        // Where someone takes back an entry, the member's own ballot returns, and the member changed nothing.
+        var isRestored = !isEntered && roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves;
+        return new(e.Choice, Receipts.Of(recorded), isEntered, isRestored ? null : before.BallotOf(e.Vote, e.Seat)?.Choice)
         {
             CastBy = roll.Find(e.Seat)!,
             IsEnteredByChair = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Chair,

@@ -35,7 +35,7 @@ internal sealed class ResultNotes(Func<MeetingId, Task<MeetingView?>> meetingOf,
             notes.AddRange(OfVotes(view, done => motion is null ? done.Motion.IsOn(item) : done.Motion.Motion == motion));
         if (text.Resolution is { } resolution)
             notes.AddRange(await OfResolution(resolution));
-        return [.. notes.Distinct()];
+        return [.. notes.Distinct(StringComparer.Ordinal)];
     }
 
     private async Task<IEnumerable<string>> OfResolution(ResolutionText text)
@@ -60,6 +60,8 @@ internal sealed class ResultNotes(Func<MeetingId, Task<MeetingView?>> meetingOf,
             yield return $"The vote in {view.Plan!.GroupName} was {DecisionWords.FromPaper}.";
         if (Waiting(view).Any(dispute => votes.Exists(dispute.BearsOn)))
             yield return $"A member disputes an entry that the vote in {view.Plan!.GroupName} rests on. No officer has answered.";
+        else if (view.Disputes.Exists(raised => votes.Exists(raised.Dispute.BearsOn)))
+            yield return $"A member disputed an entry that the vote in {view.Plan!.GroupName} rests on. An officer declined to correct it.";
     }
 
     private static IEnumerable<Dispute> Waiting(MeetingView view) =>
