@@ -75,7 +75,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await using var member = await Reader("eq-member-38", "/groups/eq");
         await member.Press("Start a discussion");
         await member.Fill("What is it about?", "Work program for the year");
-        await member.Check("All members");
+        await member.Check("Everyone with an account");
         await member.Choose("Stance", "For");
         await member.Page.GetByLabel("First post").FillAsync("Water first.");
         await member.Press("Start the discussion", "Edit");

@@ -107,14 +107,14 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await member.SignIn("eq-member-26", "/people/delegate-002");
         await member.Page.GetByRole(AriaRole.Link, new() { Name = "Ask in a discussion" }).ClickAsync();
         await member.Page.ArrivesAt(@"/threads/new\?to=delegate-002$");
-        await Expect(member.Page.GetByLabel("All members")).ToBeCheckedAsync();
+        await Expect(member.Page.GetByLabel("Everyone with an account")).ToBeCheckedAsync();
         await member.Page.GetByLabel("What is it about?").FillAsync("Your hauling contract");
         await member.Page.Locator("#live #group").SelectOptionAsync("eq");
         await member.Page.GetByLabel("This group and league staff").CheckAsync();
         await Press(member, "Start the discussion");
         await Expect(member.Page.GetByText("couldn’t read it").First).ToBeVisibleAsync();
 
-        await member.Page.GetByLabel("All members").CheckAsync();
+        await member.Page.GetByLabel("Everyone with an account").CheckAsync();
         var mention = $"@Voting Delegate, {Demo.Personas.Find("delegate-002")!.City} ";
         await Expect(member.Page.GetByLabel("First post")).ToHaveValueAsync(mention);
         await member.Page.GetByLabel("First post").FillAsync($"{mention}could you share it?");

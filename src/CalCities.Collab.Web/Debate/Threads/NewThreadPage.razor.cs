@@ -136,7 +136,7 @@ public sealed partial class NewThreadPage : LiveComponent
         if (PlainText.IsBlank(title))
             return "Fill in “What is it about?”, which becomes the title.";
         if (addressee is not null && draft.Mentions.Contains(Addressee) && !ThreadRights.MayRead(addressee, Group, readers))
-            return $"{addressee.DisplayName} couldn’t read it. Choose a group that they sit in, or “All members”.";
+            return $"{addressee.DisplayName} couldn’t read it. Choose a group that they sit in, or “Everyone with an account”.";
         if (bills.Count == 0 && await Numbered(NumbersIn(draft.Text)) is [var named, ..] inPost)
         {
             bills = inPost;
