@@ -78,7 +78,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await Filter(staff, "vice chair", 1);
         await Judge(staff, "rosters");
         await Edit(staff);
-        await Type(staff, "#office", "Harbor Master\n");
+        await Type(staff, "#office", "Mayor Pro Tem\n");
 
         await Expect(staff.Page.Locator("[aria-label=Changes] li"))
             .ToHaveTextAsync(["1 person with a changed name, office, city, duty or council"]);

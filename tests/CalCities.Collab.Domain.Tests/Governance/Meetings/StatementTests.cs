@@ -79,7 +79,7 @@ public sealed class StatementTests
     [Fact]
     public void An_entry_that_is_taken_back_leaves_no_trace_on_the_members_own_ballot_and_a_void_vote_says_so()
     {
-        var restored = VoteOpen.Do(Cal, Votes(Cal, Choice.No)).Do(Clerk, new EnterBallot(1, Cal.Member, Choice.Yes, 1, Replaces: true))
+        var restored = VoteOpen.Do(Cal, Votes(Cal, Choice.No)).Do(Clerk, Votes(Cal, Choice.Yes))
             .Do(Clerk, new TakeOutBallot(1, Cal.Member, Choice.Yes));
 
         Assert.True(restored.View().BallotOf(1, Cal.Member) is { Choice: Choice.No, IsEntered: false, Before: null });

@@ -32,8 +32,12 @@ public sealed class InboxRowTests
     {
         var viewer = new Viewer(new("davis"), new Standing("Mayor", "Davis", duty, role is { } held ? [new Seat(Eq, held)] : []));
         InboxKind[] ofThreads = [InboxKind.Threads, InboxKind.Mentions, InboxKind.Replies];
-        NoticeType[] ofBills = [BillListNotices.Assigned, PolicyAreas.BillReviewNotices.Assigned];
-        foreach (var news in NoticeTypes.ByName.Values.Except(ofBills).Where(type => ofThreads.Contains(type.Kind)))
+        NoticeType[] others =
+        [
+            BillListNotices.Assigned, PolicyAreas.BillReviewNotices.Assigned, Meetings.StatementNotices.Statement,
+            Meetings.FactNotices.OfYourName,
+        ];
+        foreach (var news in NoticeTypes.ByName.Values.Except(others).Where(type => ofThreads.Contains(type.Kind)))
             Assert.True(reads == (InboxList.For(viewer, new([Post(1, news, readers)])).Rows.Length == 1), $"{who}: {news}");
     }
 

@@ -167,15 +167,15 @@ public sealed class SerialMeetingGuardTests(SharedSqliteHub shared) : IClassFixt
     [Fact]
     public async Task Someone_who_has_left_the_council_no_longer_counts_until_the_seat_is_given_back()
     {
-        var council = await Council("Davis", 4);
+        var council = await Council(Davis, 4);
         var post = await Posted(council[0], Water);
         await Posted(council[1], Water);
         Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[2], Water));
 
-        await Do(council[0], new MemberCommand.Describe(null, "City Manager", "Long Beach", Duty.None));
+        await Do(council[0], new MemberCommand.Describe(null, "City Manager", own["Long Beach"], Duty.None));
         Assert.IsType<Outcome.Recorded>(await Send(council[1], Water, new ThreadCommand.Agree(post)));
-        await Do(council[0], new MemberCommand.Describe(null, "Council Member", "Davis", Duty.None));
-        await Do(council[0], new MemberCommand.Sit(new(CityId.OfName("Davis"), LocalBody.Council)));
+        await Do(council[0], new MemberCommand.Describe(null, "Council Member", Davis, Duty.None));
+        await Do(council[0], new MemberCommand.Sit(new(CityId.OfName(Davis), LocalBody.Council)));
         Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Say(council[2], Water));
 
         await Do(council[0], new MemberCommand.Rise());
@@ -186,13 +186,13 @@ public sealed class SerialMeetingGuardTests(SharedSqliteHub shared) : IClassFixt
     [Fact]
     public async Task Setting_a_bill_warns_of_no_majority_that_needs_someone_who_has_left_the_council()
     {
-        var council = await Council("Davis", 3);
+        var council = await Council(Davis, 3);
         await Posted(council[0], Water);
         await Posted(council[1], Water);
         await Posted(council[2], Topic);
         await Do(council[0], new MemberCommand.Rise());
 
-        Assert.IsType<Outcome.Recorded>(await Send(new MemberId("staff"), Topic, new ThreadCommand.SetBill(bill, IsWarned: false)));
+        Assert.IsType<Outcome.Recorded>(await Send(new(own["staff"]), Topic, new ThreadCommand.SetBill(bill, IsWarned: false)));
     }
 
     [Fact]

@@ -163,7 +163,8 @@ public sealed class FeedsTests(OneHost shared) : IClassFixture<OneHost>, IAsyncL
         PositionWord Word(int said, ResolutionStanding standing) => new(said, WordKind.OfABody, new(Position.Support, "", ""), "", "20250AB900199INT", Soon.AddDays(said), null, Motion(said), standing);
         var position = PositionView.Nothing with
         {
-            Number = $"{Number}", Words = [Word(1, ResolutionStanding.Adopted), Word(2, ResolutionStanding.Rejected)],
+            Number = $"{Number}",
+            Words = [Word(1, ResolutionStanding.Adopted), Word(2, ResolutionStanding.Rejected)],
         };
 
         var told = Assert.Single(BillFeed.Of(SomeBills.After(seen, Amended), [], new([]), position));

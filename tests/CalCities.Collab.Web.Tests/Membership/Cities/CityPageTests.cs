@@ -104,7 +104,7 @@ public sealed class CityPageTests(OneHub shared) : PagesOnAHub(shared), IClassFi
         }
     }
 
-    [Fact]
+    [Fact, OwnHub]
     public async Task The_conversations_of_its_council_are_for_its_own_clerk_alone()
     {
         await Do(Davis, new CityCommand.SizeBody(LocalBody.Council, 5));

@@ -107,6 +107,8 @@ public sealed class CaucusPageTests : PagesOnAHub
     [Fact]
     public async Task The_writing_box_suggests_a_groups_members_only_to_someone_who_writes_there()
     {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+
         Assert.Equal(["vice"], await Suggested(staff));
         Assert.Empty(await Suggested(mayor));
 

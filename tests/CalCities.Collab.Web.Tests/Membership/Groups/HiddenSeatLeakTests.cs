@@ -27,6 +27,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     private const string Outsider = "cs-member-02", Secret = "quillwort";
 
     private static readonly Meetings.Place Hall = new("City hall", "", "", "", true);
+    private static readonly string[] Tabs = ["discussions", "meetings", "bills", "people"];
 
     private GroupId caucus;
     private MemberId her, chair, clerk;
@@ -181,7 +182,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
             "/inbox", "/groups", "/meetings", "/ledger", $"/league/{caucus}", $"/threads/{Thread}", $"/elections/{Election}",
             $"/agendas/{Held}", $"/agendas/{Held}/minutes", $"/feeds/{key}/calendar.ics", $"/feeds/{key}/groups/{caucus}.ics",
             $"/groups/{caucus}/election", $"/search?q={caucus}", $"/search?q={Secret}", $"/api/v1/search?q={caucus}",
-            .. from tab in new[] { "discussions", "meetings", "bills", "people" } select $"/groups/{caucus}?tab={tab}",
+            .. from tab in Tabs select $"/groups/{caucus}?tab={tab}",
             .. from meeting in new[] { Held, Coming } from part in ofMeeting select $"/meetings/{meeting}{part}",
             $"/api/v1/groups/{caucus}", $"/api/v1/groups/{caucus}/roster", $"/api/v1/meetings/{Held}", $"/api/v1/meetings/{Coming}",
             $"/api/v1/meetings/{Held}/votes",

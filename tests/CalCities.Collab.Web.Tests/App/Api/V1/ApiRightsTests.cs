@@ -113,8 +113,12 @@ public sealed class ApiRightsTests : IAsyncLifetime
             await Say("author", thread, new ThreadCommand.OpenPoll("When?", Voting.PollKind.OneChoice, ["May", "June"]));
             foreach (var (path, command) in Commands)
             {
-                var id = path switch { "threads" => command is ThreadCommand.Open ? $"new-{thread}" : thread,
-                    "bills" => SomeBills.Number.Id.Value, _ => "eq" };
+                var id = path switch
+                {
+                    "threads" => command is ThreadCommand.Open ? $"new-{thread}" : thread,
+                    "bills" => SomeBills.Number.Id.Value,
+                    _ => "eq",
+                };
                 var (status, body) = await program.Command($"/api/v1/{path}/{id}/commands", Guid.NewGuid().ToString("N"), command);
                 var isAllowed = status == HttpStatusCode.OK || (status == HttpStatusCode.Conflict && MayMisfit(command));
                 var came = isAllowed ? "done" : $"{(int)status} {body.Text("code")}";
