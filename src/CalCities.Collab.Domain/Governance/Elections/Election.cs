@@ -17,7 +17,14 @@ public enum NomineeState
 }
 
 [GenerateSerializer, Immutable, Alias("elections.nominee")]
-public sealed record Nominee(int Number, int Office, MemberId Member, string Name, bool IsSlate, string Statement, NomineeState State);
+public sealed record Nominee(int Number, int Office, MemberId Member, string Name, bool IsSlate, string Statement, NomineeState State)
+{
+    /// <summary>Set where an officer entered the nomination or its answer in a meeting.</summary>
+    [Id(7)]
+    public FloorNomination? Floor { get; init; }
+
+    public bool IsRemoved => Floor is { IsRemoved: true };
+}
 
 [GenerateSerializer, Alias("elections.round-state")]
 public enum RoundState
@@ -93,6 +100,16 @@ public sealed record VotingRound(
     [Id(22)]
     public ImmutableArray<SeatVoter> LateVoters { get; init; } = [];
 
+    /// <summary>Set where the vote is by voice, hands or spoken roll call. Such a round has no <see cref="Ballots"/>.</summary>
+    [Id(23)]
+    public FloorVote? Floor { get; init; }
+
+    /// <summary>Someone has seen how the vote stands, so one person can't void it.</summary>
+    public bool IsCountKnown => HasClosed || Floor is { HasEntry: true };
+
+    /// <summary>False for a round in the room of which nothing was entered: it only closed the nominations.</summary>
+    public bool IsVote => Floor is not { HasEntry: false };
+
     /// <summary>The SHA-256 of a secret round's .bel file, in lowercase hexadecimal, once it is counted.</summary>
     public string? ArchiveHash => Secret?.Totals?.ArchiveHash;
 
@@ -106,6 +123,9 @@ public sealed record VotingRound(
 
     /// <summary>A second vote takes ballots for its first minutes, even if the meeting adjourns.</summary>
     public bool IsHeldOpen(DateTimeOffset now) => now < Second?.Until;
+
+    /// <summary>In the room, those present make the quorum, whether or not they vote.</summary>
+    internal bool HasQuorum(ElectionPlan plan) => Floor is not null || Returned >= plan.Quorum;
 
     internal SeatVoter VoterAtOpening(string elector) =>
         Roll?.Alternates.FirstOrDefault(one => one.Elector == elector) ?? new(elector, null);
@@ -156,7 +176,7 @@ public sealed record VotingRound(
 
 /// <summary>An election, for deciding and for pages. Plan is null before there is one, and Report until it has ended.</summary>
 [GenerateSerializer, Immutable, Alias("elections.view")]
-public sealed record Election(
+public sealed partial record Election(
     ElectionPlan? Plan, string GroupName, ImmutableArray<Nominee> Nominees, ImmutableArray<VotingRound> Rounds, string? Report)
     : IView<Election, ElectionEvent>
 {
@@ -235,6 +255,8 @@ public sealed record Election(
     /// <summary>Counts a round that has closed and isn't <see cref="VotingRound.IsEncrypted"/>.</summary>
     public ElectionResult Count(VotingRound round, Race race)
     {
+        if (round.Floor?.Counted?.Winner is { } byVoice)
+            return new(0, 0, [], [byVoice]);
         var contest = round.ContestOf(race, Plan!.Ties);
         if (round.Secret?.Totals?.Votes is not { } votes)
             return ElectionCount.Of(contest, round.PilesOf(race));
@@ -267,12 +289,19 @@ public sealed record Election(
         },
         ElectionEvent.Nominated e => this with
         {
-            Nominees = Nominees.Add(new(e.Nominee, e.Office, e.Member, e.Name, e.IsSlate, "", NomineeState.Nominated)),
+            Nominees = Nominees.Add(new(e.Nominee, e.Office, e.Member, e.Name, e.IsSlate, "", NomineeState.Nominated)
+            {
+                Floor = e.OnFloor is true ? new(WasMadeThere: true) : null,
+            }),
         },
-        ElectionEvent.Accepted e => With([e.Nominee], one => one with { State = NomineeState.Accepted, Statement = e.Statement }) with
-        {
-            HaveStood = [.. HaveStood.Union([Find(e.Nominee)!.Member])],
-        },
+        ElectionEvent.Accepted e => Accepting(e.Nominee, e.Statement),
+        ElectionEvent.NominatorEntered e => WithFloor(e.Nominee, floor => floor with { Nominator = e }),
+        ElectionEvent.SeconderEntered e => WithFloor(e.Nominee, floor => floor with { Seconder = e }),
+        ElectionEvent.AcceptanceEntered e => Answered(e),
+        ElectionEvent.NominationRemoved e => Without(Find(e.Nominee)!),
+        ElectionEvent.AnswerEntered e => WithFloorVote(floor => floor.With(e)),
+        ElectionEvent.FloorCounted e => WithFloorVote(floor => floor with { Counted = e, HasEntry = true }),
+        ElectionEvent.CountTakenBack e => Reopened(e),
         ElectionEvent.Withdrawn e => With([e.Nominee], one => one with { State = NomineeState.Withdrawn }),
         ElectionEvent.Acclaimed e => Elect(e.Nominees),
         ElectionEvent.Opened e => this with { Rounds = Rounds.Add(NewRound(e)) },
@@ -308,7 +337,7 @@ public sealed record Election(
     private bool IsStepInRunning(ElectionEvent happened) =>
         happened is ElectionEvent.Acclaimed or ElectionEvent.Opened or ElectionEvent.Reminded or ElectionEvent.CloseMoved
             or ElectionEvent.CloseDelayed or ElectionEvent.LotEntered or ElectionEvent.Declared or ElectionEvent.VoidRequested
-            or ElectionEvent.Voided
+            or ElectionEvent.Voided or ElectionEvent.AnswerEntered or ElectionEvent.CountTakenBack
         || (happened is ElectionEvent.Closed && !Plan!.IsConsent);
 
     private Election WithPlan(ElectionPlan plan, Byline by) => this with
@@ -332,6 +361,7 @@ public sealed record Election(
             Offices = Plan!.Question is null ? [.. e.Races.Select(race => OfficeOf(race.Office).AsElective())] : [],
             Roll = e.Roll ?? (Plan.Meeting is { } meeting ? new(meeting, 0, []) : null),
             Second = e.Second,
+            Floor = e.OnFloor is true ? FloorVote.Empty : null,
             Secret = Inspectors.IsEmpty ? null : new([.. Inspectors.Select(one => one.Key!)], None<ElectionEvent.SecretBallotCast>())
             {
                 Title = Plan.Title,

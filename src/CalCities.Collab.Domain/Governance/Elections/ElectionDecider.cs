@@ -11,7 +11,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
 
     public static Election Initial => Election.Unplanned;
 
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Decision<ElectionEvent> Decide(Election state, ElectionCommand command, Circumstances given)
     {
@@ -34,6 +34,16 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.Nominate c => NominationRules.Nominate(state, c, by, given),
             ElectionCommand.Accept c => NominationRules.Accept(state, c, by),
             ElectionCommand.Withdraw c => NominationRules.Withdraw(state, c, by),
+            ElectionCommand.EnterNomination c => FloorNominationRules.Nominate(state, c, by, given),
+            ElectionCommand.EnterNominator c => FloorNominationRules.Nominator(state, c, line, given),
+            ElectionCommand.EnterSeconder c => FloorNominationRules.Seconder(state, c, line, given),
+            ElectionCommand.EnterAcceptance c => FloorNominationRules.Answer(state, c, line),
+            ElectionCommand.RemoveNomination c => FloorNominationRules.Remove(state, c, line),
+            ElectionCommand.EnterVoiceVote c => FloorVoteRules.EnterVoiceVote(state, c, line, given),
+            ElectionCommand.EnterHands c => FloorVoteRules.EnterHands(state, c, line, given),
+            ElectionCommand.EnterAnswer c => FloorVoteRules.EnterAnswer(state, c, line, given),
+            ElectionCommand.CloseRollCall c => FloorVoteRules.CloseRollCall(state, c, line, given),
+            ElectionCommand.TakeBackCount c => FloorVoteRules.TakeBack(state, c, line),
             ElectionCommand.Acclaim c => ResultRules.Acclaim(state, c, line),
             ElectionCommand.Open c => RoundRules.Open(state, c, line, given),
             ElectionCommand.Cast c => RoundRules.Cast(state, c, by, given),
@@ -76,7 +86,18 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
                 ElectionRights.MayInspect(by.Member, by.Standing, state) ? null : asCandidate ?? ElectionRefusals.OnlyInspectors,
             ElectionCommand.VoidRound c when state.Current?.VoidRequest?.Reason == c.Reason
                 && ElectionRights.MaySecondVoid(by.Member, state) => null,
+            _ when command.CountsOnFloor() && !plan.Inspectors.IsEmpty =>
+                ElectionRights.MayInspect(by.Member, by.Standing, state) ? null : asCandidate ?? ElectionRefusals.OnlyInspectors,
+            _ when ElectionRights.MayRunAsSecretary(by.Standing, plan) && IsForSecretary(state, command) => asCandidate,
             _ => ElectionRights.MayPlan(by.Member, by.Standing, plan.Group, officers) ? asCandidate : ElectionRefusals.OnlyOfficers,
         };
     }
+
+    /// <summary>The chair names the secretary, who is therefore not one of the two people that set ballots aside.</summary>
+    private static bool IsForSecretary(Election state, ElectionCommand command) => command switch
+    {
+        ElectionCommand.Plan c => FloorVoteRules.Against(c.Terms) is null,
+        ElectionCommand.VoidRound => state.Current is not { HasClosed: true, Floor: null },
+        _ => true,
+    };
 }

@@ -18,7 +18,38 @@ public abstract record ElectionEvent
     public sealed record Planned(ElectionPlan Plan, string GroupName, Byline By) : ElectionEvent;
 
     [GenerateSerializer, Immutable, Alias("elections.nominated.v1")]
-    public sealed record Nominated(int Nominee, int Office, MemberId Member, string Name, bool IsSlate, Byline By) : ElectionEvent;
+    public sealed record Nominated(int Nominee, int Office, MemberId Member, string Name, bool IsSlate, Byline By) : ElectionEvent
+    {
+        /// <summary>True where it was spoken in the meeting. By is then the officer who entered it.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? OnFloor { get; init; }
+    }
+
+    [GenerateSerializer, Immutable, Alias("elections.nominator-entered.v1")]
+    public sealed record NominatorEntered(int Nominee, MemberId Member, string Name, Byline By) : ElectionEvent;
+
+    /// <param name="Member">Null: nobody seconded.</param>
+    [GenerateSerializer, Immutable, Alias("elections.seconder-entered.v1")]
+    public sealed record SeconderEntered(int Nominee, MemberId? Member, string Name, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.acceptance-entered.v1")]
+    public sealed record AcceptanceEntered(int Nominee, bool Accepts, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.nomination-removed.v1")]
+    public sealed record NominationRemoved(int Nominee, Byline By) : ElectionEvent;
+
+    /// <summary>What a member said in a roll call, as By entered it. It replaces the elector's earlier answer.</summary>
+    /// <param name="Answer">See <see cref="FloorVote.Abstain"/>. Null: none.</param>
+    [GenerateSerializer, Immutable, Alias("elections.answer-entered.v1")]
+    public sealed record AnswerEntered(int Round, string Elector, MemberId Voter, string Name, int? Answer, Byline By) : ElectionEvent;
+
+    /// <summary>How a vote in the room was taken. The close follows, with the numbers as its piles.</summary>
+    /// <param name="Winner">Set for a voice vote, which has no numbers.</param>
+    [GenerateSerializer, Immutable, Alias("elections.floor-counted.v1")]
+    public sealed record FloorCounted(int Round, FloorMethod Method, int? Winner, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.count-taken-back.v1")]
+    public sealed record CountTakenBack(int Round, Byline By) : ElectionEvent;
 
     [GenerateSerializer, Immutable, Alias("elections.accepted.v1")]
     public sealed record Accepted(int Nominee, string Statement) : ElectionEvent;
@@ -40,6 +71,10 @@ public abstract record ElectionEvent
 
         [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public SecondVote? Second { get; init; }
+
+        /// <summary>True for a vote by voice, hands or spoken roll call.</summary>
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? OnFloor { get; init; }
     }
 
     /// <summary>It takes the place of the elector's earlier ballot in that round.</summary>
@@ -99,7 +134,7 @@ public abstract record ElectionEvent
     [GenerateSerializer, Immutable, Alias("elections.reminded.v1")]
     public sealed record Reminded(int Round) : ElectionEvent;
 
-    /// <param name="Papers">For each race; empty unless the vote was on paper.</param>
+    /// <param name="Papers">For each race; empty unless the vote was on paper or in the room.</param>
     [GenerateSerializer, Immutable, Alias("elections.closed.v1")]
     public sealed record Closed(int Round, ImmutableArray<ImmutableArray<Pile>> Papers) : ElectionEvent;
 
@@ -121,7 +156,12 @@ public abstract record ElectionEvent
 
     /// <summary>News for the minutes of the meeting that it is held in: a step that doesn't end the election.</summary>
     [GenerateSerializer, Immutable, Alias("elections.step-reported.v1")]
-    public sealed record StepReported(MeetingId Meeting, string Words) : ElectionEvent;
+    public sealed record StepReported(MeetingId Meeting, string Words) : ElectionEvent
+    {
+        /// <summary>True where it names nominators or voters, whom only the group may know.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? NamesMembers { get; init; }
+    }
 
     /// <summary>Nothing more is voted on. It carries what the group and the meeting need to know.</summary>
     [GenerateSerializer, Immutable, Alias("elections.finished.v1")]

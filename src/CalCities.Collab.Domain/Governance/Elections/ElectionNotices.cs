@@ -36,6 +36,8 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
     private const string Nominate = "nominate", Vote = "vote", Declare = "declare", Keys = "keys", Count = "count";
 
+    private const string SpeakUp = "If that isn’t right, tell the chair at once.";
+
     public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<ElectionEvent> recorded, Election view) => new Teller(recorded, view).Actions();
@@ -60,6 +62,11 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             ElectionEvent.Nominated e => [AskNominee(e)],
             ElectionEvent.Accepted e => Answered(e.Nominee, "accepted"),
             ElectionEvent.Withdrawn e => Answered(e.Nominee, "withdrawn"),
+            ElectionEvent.AcceptanceEntered e =>
+                TellNominee(e.Nominee, $"{e.By.DisplayName} entered that you {(e.Accepts ? "accept" : "decline")} your nomination"),
+            ElectionEvent.NominationRemoved e => TellNominee(e.Nominee, $"{e.By.DisplayName} removed, as a mistake, your nomination"),
+            ElectionEvent.AnswerEntered e => TellVoter(e),
+            ElectionEvent.Closed when view.Rounds[^1].Floor is not null => [],
             ElectionEvent.Opened e =>
                 [new Retract(subject, Nominate), .. Announce(e.Second), .. AskToVote($"Voting is open: “{plan.Title}”.")],
             ElectionEvent.BallotCast e => [.. TellHolder(e.Elector, e.Alternate, e.By), .. TellReplaced(e)],
@@ -118,13 +125,27 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             yield return new Tell(Audience.Of(nominee), About(InYourName, sentence, "If you didn’t ask for that, tell the group’s chair."));
         }
 
+        private NoticeAction[] TellNominee(int number, string what) =>
+        [
+            new Retract(subject, KeyOfNominee(number)),
+            new Tell(Audience.Of(view.Find(number)!.Member), About(InYourName, $"{what} in “{plan.Title}”.", SpeakUp)),
+        ];
+
+        private IEnumerable<NoticeAction> TellVoter(ElectionEvent.AnswerEntered e)
+        {
+            var what = e.Answer is { } answer ? $": {FloorWords.AnswerOf(view, answer)}" : "";
+            var sentence = $"{e.By.DisplayName} {(e.Answer is null ? "removed" : "entered")} your spoken vote in “{plan.Title}”{what}.";
+            yield return new Tell(Audience.Of(e.Voter), About(InYourName, sentence, SpeakUp));
+        }
+
         private IEnumerable<NoticeAction> Announce(SecondVote? second)
         {
             if (second is null)
                 return [];
             var sentence = $"{(second.IsRunoff ? "Another round" : "A second vote")} was opened in “{plan.Title}”.";
+            var vote = view.Rounds[^1].Floor is not null ? "vote in the room" : plan.OnPaper ? "paper ballot" : "ballot";
             var keeps = About(Repeated, sentence, "You could vote in the earlier one, so you can in this one, whatever the roll says. "
-                + $"It waits for your {(plan.OnPaper ? "paper " : "")}ballot until {California.Appointment(second.Until)}.");
+                + $"It waits for your {vote} until {California.Appointment(second.Until)}.");
             var gone = About(Repeated, sentence, "You had checked out, so it doesn’t wait for you.");
             return [.. To(second.Voters(), keeps), .. To(second.CheckedOut, gone)];
 
@@ -225,7 +246,7 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
         private IEnumerable<NoticeAction> AskToVote(string sentence)
         {
-            if (plan.OnPaper)
+            if (plan.OnPaper || view.Rounds[^1].Floor is not null)
                 return [];
             var round = view.Rounds[^1];
             var until = round.Closes is { } closes ? $"Vote by {California.Appointment(closes)}. " : "";

@@ -16,7 +16,7 @@ public static class ElectionRefusals
     public static readonly Refusal OnlyTheNominee = new("OnlyTheNominee",
         "Only the nominee can answer, or the clerk or league staff for them.");
     public static readonly Refusal OnlyInspectors = new("OnlyInspectors",
-        "Only the inspectors enter paper ballots and lots; without any, league staff do.");
+        "Only the inspectors enter counts and lots. Without any, league staff enter paper ballots and lots.");
     public static readonly Refusal NoVote = new("NoVote",
         "You have no vote in this round. The voters were set when it opened. Ask the clerk.");
     public static readonly Refusal NoSuchElection = new("NoSuchElection",

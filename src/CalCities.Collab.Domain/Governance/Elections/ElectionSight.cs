@@ -6,19 +6,44 @@ namespace CalCities.Collab.Elections;
 /// <summary>
 /// Every member sees an election, how many have voted, and its result. Before the close nobody sees another's ballot, and those of a round
 /// that was voided while open are never shown. After the close the group's members and those who run it see who voted how.
-/// Whose an encrypted ballot is, only its voter ever sees.
+/// Whose an encrypted ballot is, only its voter ever sees. Spoken nominators, seconders and answers could give away a hidden seat, so only
+/// the group and those who run it see them.
 /// </summary>
 public sealed class ElectionSight : ISight<Election, ElectionEvent>
 {
-    public static Election? For(Viewer viewer, Election view) =>
-        view.Plan is null ? null : view with { Rounds = [.. view.Rounds.Select(round => For(viewer, view, round))] };
+    public static Election? For(Viewer viewer, Election view)
+    {
+        if (view.Plan is null)
+            return null;
+        var seen = view with { Rounds = [.. view.Rounds.Select(round => For(viewer, view, round))] };
+        return HearsTheFloor(viewer, view.Plan) ? seen : WithoutSpeakers(seen);
+    }
 
     public static Recorded<ElectionEvent>? For(Viewer viewer, Election view, Recorded<ElectionEvent> recorded) => recorded.Event switch
     {
         _ when recorded.Actor.Member == viewer.Member => recorded,
         ElectionEvent.BallotCast ballot when !ShowsNames(viewer, view.Plan!, view.Rounds[ballot.Round - 1]) => null,
         ElectionEvent.SecretBallotCast => null,
+        ElectionEvent.NominatorEntered or ElectionEvent.SeconderEntered or ElectionEvent.AnswerEntered
+            or ElectionEvent.StepReported { NamesMembers: true } when !HearsTheFloor(viewer, view.Plan!) => null,
         _ => recorded,
+    };
+
+    private static bool HearsTheFloor(Viewer viewer, ElectionPlan plan) =>
+        viewer.Standing.RoleIn(plan.Group) is not null || IsOfficer(viewer, plan) || plan.Inspectors.Contains(viewer.Member);
+
+    private static Election WithoutSpeakers(Election view) => view with
+    {
+        Nominees =
+        [
+            .. from one in view.Nominees
+               select one.Floor is { } floor ? one with { Floor = floor with { Nominator = null, Seconder = null } } : one,
+        ],
+        Rounds =
+        [
+            .. from round in view.Rounds
+               select round.Floor is { } floor ? round with { Floor = floor with { Answers = floor.Answers.Clear() } } : round,
+        ],
     };
 
     private static VotingRound For(Viewer viewer, Election view, VotingRound round)

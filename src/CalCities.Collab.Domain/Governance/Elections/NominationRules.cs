@@ -37,19 +37,24 @@ public static class NominationRules
     {
         if (state.Find(c.Nominee) is not { } nominee || !ElectionRights.MayAnswer(by.Member, by.Standing, state, nominee))
             return ElectionRefusals.OnlyTheNominee;
-        if (!state.TakesNominations || state.SeatsLeft(nominee.Office) == 0
-            || nominee.State is NomineeState.Withdrawn or NomineeState.Elected)
-            return ElectionRefusals.NominationsClosed;
+        if (AgainstAccepting(state, nominee) is { } refusal)
+            return refusal;
         var statement = PlainText.Lines(c.Statement).Trim();
         if (statement.Length > MaxStatementLength)
             return ElectionRefusals.BadStatement;
-        if (nominee.State == NomineeState.Nominated && state.RunBy.Contains(nominee.Member))
-            return ElectionRefusals.HasRunIt;
-        if (nominee.State == NomineeState.Nominated && Stands(state, nominee.Member))
-            return ElectionRefusals.OneOffice;
-        if ((nominee.State, nominee.Statement) == (NomineeState.Accepted, statement))
+        if ((nominee.State, nominee.Statement) == (NomineeState.Accepted, statement) && nominee.Floor is not { IsAnswerEntered: true })
             return ElectionDecider.Unchanged;
         return new ElectionEvent.Accepted(c.Nominee, statement);
+    }
+
+    internal static Refusal? AgainstAccepting(Election state, Nominee nominee)
+    {
+        if (!state.TakesNominations || state.SeatsLeft(nominee.Office) == 0
+            || nominee.State is NomineeState.Withdrawn or NomineeState.Elected)
+            return ElectionRefusals.NominationsClosed;
+        if (nominee.State == NomineeState.Nominated && state.RunBy.Contains(nominee.Member))
+            return ElectionRefusals.HasRunIt;
+        return nominee.State == NomineeState.Nominated && Stands(state, nominee.Member) ? ElectionRefusals.OneOffice : null;
     }
 
     /// <summary>Also while a round is open: ballots for them then pass to the next choice, or count for nobody.</summary>

@@ -39,8 +39,11 @@ public static class OfficeRules
         {
             ElectionEvent.Planned => AgainstTaking(OfficesOf(plan).Except(OfficesOf(state.Plan)), group, given),
             ElectionEvent.Opened e => AgainstTaking(e.Races.Select(race => state.OfficeOf(race.Office).AsElective()), group, given),
-            ElectionEvent.BallotCast or ElectionEvent.SecretBallotCast or ElectionEvent.Closed { Papers.IsEmpty: false } =>
-                AgainstTaking(state.Current!.Offices, group, given),
+            ElectionEvent.FloorCounted { Winner: { } byVoice }
+                when group.Defeats.Concat(Defeats(state, state.Rounds.SkipLast(1))).Any(CandidacyOf(state, byVoice).IsSameAs) =>
+                FloorRefusals.NeedsNumbers,
+            ElectionEvent.BallotCast or ElectionEvent.SecretBallotCast or ElectionEvent.Closed { Papers.IsEmpty: false }
+                or ElectionEvent.FloorCounted => AgainstTaking(state.Current!.Offices, group, given),
             ElectionEvent.Acclaimed e => AgainstAcclaiming(state, [.. e.Nominees.Select(one => CandidacyOf(state, one))], group, given),
             ElectionEvent.Declared e => AgainstDeclaring(state, [.. e.Elected.Select(one => CandidacyOf(state, one))], group, given),
             _ => null,
@@ -92,7 +95,7 @@ public static class OfficeRules
     /// <summary>Who was on the ballot when a round closed with a quorum, and isn't elected. Renaming the office doesn't hide it.</summary>
     private static IEnumerable<Candidacy> Defeats(Election state, IEnumerable<VotingRound> rounds) =>
         from round in rounds
-        where round.HasClosed && round.Returned >= state.Plan!.Quorum
+        where round.HasClosed && round.HasQuorum(state.Plan!)
         from race in round.Races.Zip(round.Offices)
         from number in race.First.Candidates.Except(round.Withdrawn)
         let now = CandidacyOf(state, number)

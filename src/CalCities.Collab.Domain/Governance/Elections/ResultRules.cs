@@ -21,6 +21,8 @@ public static class ResultRules
         var authors = round.VoidRequest is { } first ? $"{first.By.DisplayName} and by {round.VoidedBy}" : round.VoidedBy;
         var voided = Invariant($"Round {round.Number} was voided {(round.HasClosed ? "after" : "before")} the close by {authors}. ")
             + $"Reason: {round.VoidedFor}";
+        if (round is { HasClosed: false, Floor: not null })
+            return [voided];
         if (!round.HasClosed || round.IsEncrypted)
             return [voided, Invariant($"Ballots that were cast and never counted: {round.Returned}.")];
         var counts = round.Races.Select(race =>
@@ -58,7 +60,7 @@ public static class ResultRules
             return null;
         if (round.IsEncrypted)
             return SecretRules.AgainstCounting(state.Plan, round) ?? SecretRefusals.NotCounted;
-        if (round.Returned < state.Plan.Quorum)
+        if (!round.HasQuorum(state.Plan))
             return ElectionRefusals.NoQuorum;
         return round.Races.Any(race => state.Count(round, race).Tie is not null) ? ElectionRefusals.LotDue : null;
     }
@@ -107,10 +109,11 @@ public static class ResultRules
         var vacant = from one in plan.OfficesById()
                      where state.SeatsLeft(one.Id) > 0
                      select Invariant($"{one.Office.Title}: {state.SeatsLeft(one.Id)} of {one.Office.Seats} left unfilled.");
-        var voided = state.Rounds.Where(round => round.State == RoundState.Voided).SelectMany(round => Voided(state, round));
+        var voided = state.Rounds.Where(round => round is { State: RoundState.Voided, IsVote: true })
+            .SelectMany(round => Voided(state, round)).ToList();
         var outcome = voted.Count + elected.Count > 0
             ? voted.SelectMany(result => result.Report).Concat(unopposed).Concat(vacant)
-            : [state.Rounds.IsEmpty ? "Canceled before anything was decided." : "Ended without a decision after the vote was voided."];
+            : [voided.Count > 0 ? "Ended without a decision after the vote was voided." : "Canceled before anything was decided."];
         var report = string.Join('\n', outcome.Concat(ReplacesVote(state) ? [SecondVoteDecided] : []).Concat(voided));
         return new ElectionEvent.Finished(plan.Group, plan.Meeting, Winners(state), plan.TermBegins, report);
     }
@@ -150,6 +153,8 @@ public static class ResultRules
 
     private static string Votes(Election state, VotingRound round, Race race)
     {
+        if (round.Floor is not null)
+            return FloorWords.CountOf(state, round);
         var result = state.Count(round, race);
         var votes = result.Stages[0].Votes.OrderByDescending(one => one.Value)
             .Select(one => $"{state.NameOf(one.Key)} {ElectionResult.InWords(one.Value)}");

@@ -31,13 +31,15 @@ public static class RoundRules
         if (plan.Meeting is { } meeting && given.Fact<MeetingFact>(meeting.Stream) is not { IsNoticed: true })
             return ElectionRefusals.NotInSession;
         if (c.Closes <= given.Time || c.Closes - given.Time > Longest || (plan.Question is not null && plan.IsConsent == c.Closes.HasValue)
-            || (plan.OnPaper && c.Closes.HasValue))
+            || ((plan.OnPaper || c.OnFloor is true) && c.Closes.HasValue))
             return ElectionRefusals.BadDeadline;
         if (given.Fact<GroupFact>(plan.Group.Stream) is not { HasEnded: false } group)
             return ElectionRefusals.NoSuchElection;
         var earlier = SecondVoteRules.Before(state, races, given);
         if (earlier.Exists(vote => vote.ByCity != plan.ByCity))
             return ElectionRefusals.OtherVoters;
+        if (c.OnFloor is true && FloorVoteRules.AgainstOpening(plan, earlier, given) is { } needsBallots)
+            return needsBallots;
         var second = SecondVoteRules.After(earlier, state, given);
         if (c.Closes < second?.Until)
             return ElectionRefusals.HeldOpen;
@@ -51,6 +53,7 @@ public static class RoundRules
         {
             Roll = SecondVoteRules.RollOf(plan, electors, given),
             Second = second,
+            OnFloor = c.OnFloor is true ? true : null,
         };
     }
 
@@ -65,6 +68,8 @@ public static class RoundRules
             return SecretRefusals.OnlyEncrypted;
         if (plan.OnPaper)
             return ElectionRefusals.OnPaper;
+        if (round.Floor is not null)
+            return FloorRefusals.TakenInTheRoom;
         if (c.Marks.IsDefault || c.Marks.Length != round.Races.Length || !round.Races.Zip(c.Marks).All(one => Fits(one.First, one.Second))
             || (plan.IsConsent && c.Marks[0].IsEmpty))
             return ElectionRefusals.BadBallot;
@@ -99,6 +104,7 @@ public static class RoundRules
     /// <summary>A reminder, or the close at the closing time. One for a round that is over, or for a replaced time, does nothing.</summary>
     internal static Decision<ElectionEvent> WhenDue(Election state, ElectionCommand due, Circumstances given) => (state.Current, due) switch
     {
+        ({ Floor: not null }, _) => ElectionDecider.Unchanged,
         ({ WasCloseMoved: true, Secret: not { IsClosing: true } } moved, ElectionCommand.Close c)
             when given.Actor is Actor.Policy && c.Due != moved.Closes => ElectionDecider.Unchanged,
         ({ State: RoundState.Open } round, ElectionCommand.Close c) when c.Round == round.Number => Closing(round, given),
@@ -110,6 +116,8 @@ public static class RoundRules
     {
         if (state.Plan!.OnPaper)
             return ElectionRefusals.OnPaper;
+        if (state.Current is { Floor: not null })
+            return FloorRefusals.TakenInTheRoom;
         if (state.Current is { State: RoundState.Open } round && given.Time < round.Closes
             && !round.Waiting.All(elector => HasLostVote(elector, state.Plan, given)))
             return ElectionRefusals.NotYet;
@@ -126,7 +134,7 @@ public static class RoundRules
             return ElectionRefusals.Changed;
         if (c.Closes == round.Closes)
             return ElectionDecider.Unchanged;
-        if (c.Closes <= now || c.Closes - now > Longest || state.Plan!.IsConsent || state.Plan.OnPaper)
+        if (c.Closes <= now || c.Closes - now > Longest || state.Plan!.IsConsent || state.Plan.OnPaper || round.Floor is not null)
             return ElectionRefusals.BadDeadline;
         if (c.Closes < round.Closes && c.Closes - now < LeastNotice)
             return ElectionRefusals.TooSoon;
@@ -155,7 +163,7 @@ public static class RoundRules
         var reason = PlainText.Line(c.Reason);
         if (!PlainText.Fits(reason, MaxReasonLength))
             return ElectionRefusals.BadReason;
-        if (round.HasClosed && round.VoidRequest?.Reason != reason)
+        if (round.IsCountKnown && round.VoidRequest?.Reason != reason)
             return new ElectionEvent.VoidRequested(c.Round, reason, member, by);
         return round.VoidRequest?.Member == member ? ElectionRefusals.NeedsSecondPerson : new ElectionEvent.Voided(c.Round, reason, by);
     }

@@ -42,7 +42,12 @@ public sealed record SecondVote(
 [GenerateSerializer, Immutable, Alias("elections.earlier-vote")]
 public sealed record EarlierVote(
     MeetingId Meeting, long Line, DateTimeOffset OpenedAt, RoundState State, bool HasClosed, bool ByCity,
-    ImmutableArray<ElectiveOffice> Offices, ImmutableArray<SeatVoter> Voters);
+    ImmutableArray<ElectiveOffice> Offices, ImmutableArray<SeatVoter> Voters)
+{
+    /// <summary>It was by voice, hands or spoken roll call.</summary>
+    [Id(8)]
+    public bool IsOnFloor { get; init; }
+}
 
 /// <summary>The rounds of the group's other recent elections. The door tells this under the election's own stream.</summary>
 [GenerateSerializer, Immutable, Alias("elections.earlier-votes")]
@@ -55,11 +60,14 @@ public sealed record EarlierVotes(ImmutableArray<EarlierVote> Votes) : Fact
     [
         .. from election in elections
            from round in election.Rounds
-           where round.Roll is not null
+           where round.Roll is not null && round.IsVote
            let titles = round.Races.Select(race => election.Plan!.FindOffice(race.Office)?.AsElective()).OfType<ElectiveOffice>()
            select new EarlierVote(
                round.Roll!.Meeting, round.Roll.Line, round.OpenedAt, round.State, round.HasClosed, election.Plan!.ByCity,
-               [.. round.Offices.Union(titles)], [.. VotersOf(round)]),
+               [.. round.Offices.Union(titles)], [.. VotersOf(round)])
+           {
+               IsOnFloor = round.Floor is not null,
+           },
     ]);
 
     private static IEnumerable<SeatVoter> VotersOf(VotingRound round) =>

@@ -36,7 +36,7 @@ internal sealed class ElectionIndex : IIndex
 
     private static ElectionStage? StageAfter(object happened) => happened switch
     {
-        ElectionEvent.Opened => ElectionStage.Voting,
+        ElectionEvent.Opened or ElectionEvent.CountTakenBack => ElectionStage.Voting,
         ElectionEvent.Closed => ElectionStage.Counted,
         ElectionEvent.Declared or ElectionEvent.Voided => ElectionStage.Preparing,
         ElectionEvent.Finished => ElectionStage.Ended,

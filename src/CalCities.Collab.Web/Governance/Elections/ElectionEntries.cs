@@ -41,6 +41,8 @@ internal sealed class ElectionEntries : ILedgerSource
         var races = from race in opened.Races
                     select Invariant($"{election.OfficeOf(race.Office).Title}. Seats: {race.Seats}. {ElectionWords.Of(race.Method)}. ")
                         + $"Candidates: {string.Join("; ", race.Candidates.Select(election.NameOf))}.";
+        if (opened.OnFloor is true)
+            return [.. races, voters, "The vote is taken in the meeting, by voice, hands or roll call."];
         if (!plan.IsSecret)
             return [.. races, voters];
         var fingerprint = BeleniosElection.Read(SecretBallots.ElectionJson(id, election, election.Rounds[^1])).Fingerprint;
@@ -56,7 +58,9 @@ internal sealed class ElectionEntries : ILedgerSource
         var files = from round in rounds
                     where round.ArchiveHash is not null
                     select Invariant($"Round {round.Number} was secret. Its .bel file has the SHA-256 {round.ArchiveHash}.");
-        var races = rounds.SelectMany(round => round.Races, (round, race) => Counted(election, round, race));
+        // A voice vote has nothing to recount.
+        var races = rounds.Where(round => round.Floor?.Counted?.Winner is null)
+            .SelectMany(round => round.Races, (round, race) => Counted(election, round, race));
         return entry with { Text = [.. report, .. files], Races = [.. races] };
     }
 

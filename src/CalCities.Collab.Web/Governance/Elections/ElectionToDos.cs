@@ -41,7 +41,7 @@ internal sealed class ElectionToDos(ElectionQueries elections, TimeProvider cloc
 
     private async Task<ToDo?> Ballot(Viewer viewer, IWatching page, ElectionPlan plan, VotingRound round, ToDo about)
     {
-        if (plan.OnPaper || round.Secret is { IsClosing: true })
+        if (plan.OnPaper || round.Floor is not null || round.Secret is { IsClosing: true })
             return null;
         var meeting = plan.Meeting is { } heldIn ? await page.View(heldIn) : null;
         if (meeting?.State is Meeting.Adjourned && round.Closes is null && !round.IsHeldOpen(clock.GetUtcNow()))

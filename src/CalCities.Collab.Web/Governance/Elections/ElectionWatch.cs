@@ -22,12 +22,8 @@ public abstract class ElectionWatch : LiveComponent
 
     /// <summary>Null if there is no such election.</summary>
     protected ElectionRoom? Room => watch is { View: { Plan: not null } election, Viewer: { } viewer }
-        ? new(new(Id), election, viewer, (id, command) => Execute(new ElectionId(Id), id, command))
-        {
-            Group = group?.View,
-            IsMeetingOver = meeting?.View?.State is Meeting.Adjourned,
-            HandedVotes = HandedVote.In(meeting?.View?.Session?.Roll),
-        }
+        ? new ElectionRoom(new(Id), election, viewer, (id, command) => Execute(new ElectionId(Id), id, command)) { Group = group?.View }
+            .HeldIn(meeting?.View)
         : null;
 
     private (GroupId? Group, MeetingId? Meeting) Parents => (watch?.View?.Plan?.Group, watch?.View?.Plan?.Meeting);

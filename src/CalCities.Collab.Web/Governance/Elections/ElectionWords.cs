@@ -6,6 +6,9 @@ namespace CalCities.Collab.Elections;
 /// <summary>Elections in plain words.</summary>
 internal static class ElectionWords
 {
+    public const string AgendaWasLate = "This meeting’s agenda wasn’t posted in time, so members had no notice of an election. "
+        + "Hold it at a meeting that was noticed, or plan one in which members vote from home.";
+
     public static string Of(ElectionMethod method) => method switch
     {
         ElectionMethod.Majority => "Majority, voting again until someone has one",
@@ -38,6 +41,11 @@ internal static class ElectionWords
     public static string Of(SecondVote second) =>
         $"{(second.IsRunoff ? "" : "This is a second vote. ")}Everyone who could vote in the earlier one still can, unless they left the "
         + $"meeting by their own press. It can’t close before {California.Time(second.Until)} unless they have all voted.";
+
+    /// <summary>What to ask before closing a round; null if nobody is missing.</summary>
+    public static string? Missing(int missing, int voters) => missing <= 0
+        ? null
+        : FormattableString.Invariant($"{missing} of {voters} {(missing == 1 ? "hasn’t" : "haven’t")} voted. Close without them?");
 
     /// <summary>"President", "Director, 3 seats".</summary>
     public static string Of(Office office, int seats) =>

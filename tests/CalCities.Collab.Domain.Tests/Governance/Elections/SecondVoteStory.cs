@@ -62,11 +62,12 @@ internal sealed class SecondVoteStory
         Try(Chair, new ElectionCommand.Close(1));
         for (var step = 0; step < Steps && Faults.Count == 0; step++)
         {
-            Action next = random.Next(12) switch
+            Action next = random.Next(13) switch
             {
                 < 5 => Advance,
                 < 8 => ChangeTheRoll,
                 < 10 => TryAnyCommand,
+                10 => TryFromTheFloor,
                 _ => OthersAct,
             };
             next();
@@ -130,6 +131,18 @@ internal sealed class SecondVoteStory
             new ElectionCommand.Close(Round), new ElectionCommand.MoveClose(Round, Soon()),
             new ElectionCommand.EnterPapers(Round, [[new([1], 3)]]), new ElectionCommand.EnterLot(Round, 0, 0, nominee),
             new ElectionCommand.Declare(Round), new ElectionCommand.VoidRound(Round, "Once more."), new ElectionCommand.EndEarly()));
+    }
+
+    private void TryFromTheFloor()
+    {
+        var (nominee, friend) = (random.Next(1, 4), new MemberId(Pick(Loser, Vice)));
+        Try(Pick(Chair, Clerk), Pick<ElectionCommand>(
+            room.Opening() with { OnFloor = true }, new ElectionCommand.EnterNomination(0, friend),
+            new ElectionCommand.EnterNominator(nominee, friend), new ElectionCommand.EnterSeconder(nominee, friend),
+            new ElectionCommand.EnterAcceptance(nominee, Pick(true, false)), new ElectionCommand.RemoveNomination(nominee),
+            new ElectionCommand.EnterVoiceVote(Round, nominee), new ElectionCommand.EnterHands(Round, [7], 0, 0),
+            new ElectionCommand.EnterAnswer(Round, friend, nominee), new ElectionCommand.CloseRollCall(Round),
+            new ElectionCommand.TakeBackCount(Round)));
     }
 
     private void ChangeTheRoll()
@@ -235,7 +248,8 @@ internal sealed class SecondVoteStory
         var by = recorded.Actor.Member?.Value ?? "";
         switch (recorded.Event)
         {
-            case ElectionEvent.Opened:
+            case ElectionEvent.Opened e:
+                Check(e.OnFloor is null || !IsForTreasurer, "An officer’s count is to replace the members’ ballots.");
                 NoteOpening(recorded.Time, told);
                 break;
             case ElectionEvent.BallotCast e:
