@@ -113,6 +113,9 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     /// <summary>Whether one of those who take part is remote.</summary>
     public bool HasRemote => Roll.Occupancy.Remote > PresentButOut.Count(seat => seat.IsRemote);
 
+    /// <summary>Someone takes part remotely, and the body's rules then allow no other way to vote.</summary>
+    public bool IsRollCallOnly => Rules is { RemoteMakesRollCall: true, IsInformal: false } && HasRemote;
+
     public int QuorumNeeded => Rules.Quorum.Needed(Roll.AllSeats, Roll.Filled);
 
     public bool HasQuorum => Attending >= QuorumNeeded;

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 27;
+    public static int FoldVersion => 28;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -79,6 +79,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.EditParagraph c => ParagraphRules.EditParagraph(turn, c),
         MeetingCommand.RemoveParagraph c => ParagraphRules.RemoveParagraph(turn, c),
         MeetingCommand.ListStaff c => MinutesRules.ListStaff(turn, c),
+        MeetingCommand.TakeNotes c => MinutesNotes.Take(turn, c),
         MeetingCommand.PublishMinutes c => PublicationRules.Publish(turn, c),
         MeetingCommand.WithdrawMinutes => PublicationRules.Withdraw(turn),
 
@@ -213,7 +214,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
-        MinutesAmended or AmendmentUndone or ApprovalRedated => Parts.Minutes,
+        MinutesAmended or AmendmentUndone or ApprovalRedated or NotesTaken => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
         LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved => Parts.LateRecord,
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,

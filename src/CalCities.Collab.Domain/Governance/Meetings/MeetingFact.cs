@@ -91,6 +91,10 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(203)]
     public ImmutableArray<MeetingId> Approves { get; init; } = [];
 
+    /// <inheritdoc cref="Session.IsRollCallOnly" />
+    [Id(204)]
+    public bool IsRollCallOnly { get; init; }
+
     public override ImmutableArray<StreamId> Parents() =>
         [Group.Stream, LetterheadId.League.Stream, .. Approves.Take(MaxApproves).Select(meeting => meeting.Stream)];
 
@@ -116,6 +120,7 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             IsNotBegun = meeting is Meeting.Planned or Meeting.Cancelled || session?.Phase == Phase.RollOpen,
             BeganEarly = (session ?? (meeting as Meeting.Adjourned)?.Session)?.Business.BeganEarly,
             HasQuorum = session is { HasQuorum: true },
+            IsRollCallOnly = session is { IsRollCallOnly: true },
             Moves = RollMoves.In(meeting),
             Held = meeting is Meeting.Adjourned ? HeldAt(meeting.Journal) : null,
             Approves = [.. plan.Items.Select(item => item.Text.Recommends?.Approves).OfType<MeetingId>().Distinct()],

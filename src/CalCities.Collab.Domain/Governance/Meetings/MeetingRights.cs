@@ -102,6 +102,8 @@ public sealed class MeetingRights : IRights
 
     public static readonly Right ListStaff = KeepRoll with { State = "minutes not yet final", Acts = ["meetings.list-staff"] };
 
+    public static readonly Right TakeNotes = KeepRoll with { State = "under way, and an hour longer", Acts = ["meetings.take-notes"] };
+
     public static readonly Right Publish = Keep with
     {
         State = "adjourned",
@@ -130,7 +132,7 @@ public sealed class MeetingRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, PresideForOfficer, NameProTem, KeepRoll, EnterPaper, CorrectBallot,
-        Attend, TakePart, Move, TakeBack, Correct, Approve, EnterAloud, ListStaff, Publish,
+        Attend, TakePart, Move, TakeBack, Correct, Approve, EnterAloud, ListStaff, TakeNotes, Publish,
     ];
 
     public static bool MayKeep(Standing standing, GroupId group) => Keep.Allows(standing.To(group));

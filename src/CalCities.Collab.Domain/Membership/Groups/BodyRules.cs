@@ -46,6 +46,13 @@ public sealed record BodyRules(
     [Id(143), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasPrivateRoll { get; init; }
 
+    /// <summary>
+    /// The group says that no open-meeting law binds it. Its chair is not led through conflicts and public comment, and it may vote by
+    /// voice or hands, also with a remote member.
+    /// </summary>
+    [Id(144), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInformal { get; init; }
+
     /// <summary>It starts at two thirds of those present (bylaws of 2013, Art. VII, sec. 16).</summary>
     public Threshold ForBallotMeasures() =>
         (BallotMeasures ?? Threshold.TwoThirds with { Base = VoteBase.Present }) with { Abstentions = Main.Abstentions };

@@ -55,6 +55,10 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.set-rules")]
     public sealed record SetRules(BodyRules Rules) : GroupCommand;
 
+    /// <inheritdoc cref="BodyRules.IsInformal" />
+    [GenerateSerializer, Immutable, Alias("groups.set-informal")]
+    public sealed record SetInformal(bool IsInformal) : GroupCommand;
+
     /// <summary>This appointer fills so many of its seats; 0 takes the appointer away.</summary>
     [GenerateSerializer, Immutable, Alias("groups.allot")]
     public sealed record Allot(Appointer Appointer, int Seats) : GroupCommand;

@@ -72,7 +72,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 13;
+    public static int FoldVersion => 14;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, given)));
@@ -97,7 +97,11 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 g.Known.KeepsTextOutOfEmail == c.Allowed ? new GroupEvent.TextInEmailAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
             (Body.Founded g, GroupCommand.AllowSoundings c) =>
                 g.Known.SoundingsAreOff == c.Allowed ? new GroupEvent.SoundingsAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
-            (Body.Founded g, GroupCommand.SetRules c) => SetRules(g, c.Rules with { HasPrivateRoll = false }),
+            (Body.Founded g, GroupCommand.SetRules c) =>
+                SetRules(g, c.Rules with { HasPrivateRoll = false, IsInformal = g.Known.Rules.IsInformal }),
+            (Body.Founded g, GroupCommand.SetInformal c) => g.Id.KeepsOwnRecord()
+                ? SetRules(g, g.Known.Rules with { HasPrivateRoll = false, IsInformal = c.IsInformal })
+                : GroupRefusals.MeetsFormally,
             (Body.Founded g, GroupCommand.SetRosterPrivacy c) => SeatPrivacy.SetRoster(g, c.IsPrivate),
             (Body.Founded g, GroupCommand.SetSeatPrivacy c) => SeatPrivacy.SetSeat(g, ((Actor.Person)given.Actor).Member, c.IsHidden),
             (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member),
@@ -238,6 +242,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             or GroupCommand.SetRosterPrivacy =>
             GroupRights.AllowSoundings.Against(
                 actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
+        GroupCommand.SetInformal => GroupRights.SetInformal.Against(
+            actor is Actor.Person officer && state is Body.Founded group ? officer.Standing.To(group.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };
 

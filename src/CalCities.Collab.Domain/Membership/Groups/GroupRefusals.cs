@@ -9,6 +9,8 @@ public static class GroupRefusals
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Only league staff can edit groups and their seats.");
     public static readonly Refusal OnlyChairOrStaff =
         new("OnlyChairOrStaff", "Only the group’s chair, its vice chair or league staff can change this setting.");
+    public static readonly Refusal MeetsFormally = new("MeetsFormally",
+        "The Board, the General Assembly and the league’s committees meet formally. League staff can change their other rules.");
     public static readonly Refusal OnlyItsAppointer = new("OnlyItsAppointer", "A seat is filled and vacated by the presiding officer of the body that appoints to it, or by league staff.");
     public static readonly Refusal OnlyThePresident = new("OnlyThePresident", "A body appoints members and their alternates. Chair, vice chair and all others are named by the league's president or staff.");
     public static readonly Refusal SeatOfAnother = new("SeatOfAnother", "Another body appointed that person to this group. Ask that body or league staff.");

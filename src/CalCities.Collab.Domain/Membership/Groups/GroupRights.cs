@@ -16,6 +16,9 @@ public sealed class GroupRights : IRights
         "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary", "groups.require-approval",
         "groups.set-roster-privacy");
 
+    public static readonly Right SetInformal = new("a group that keeps its own record", AllowSoundings.May | ActorKinds.Secretary,
+        GroupRefusals.OnlyChairOrStaff, "groups.set-informal");
+
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");
 
@@ -42,7 +45,7 @@ public sealed class GroupRights : IRights
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
     public static ImmutableArray<Right> Rows { get; } =
-        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, HideSeat, ByRule, BeginTerm, UpdateDefaults, See];
+        [Keep, AllowSoundings, SetInformal, AllotVote, Fill, Appoint, Join, Leave, HideSeat, ByRule, BeginTerm, UpdateDefaults, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

@@ -179,7 +179,7 @@ internal sealed class RandomMeeting
         63 => FromPaper(),
         64 => (Clerk, Pick<MeetingCommand>(
             new MeetingCommand.ListStaff(Text), new MeetingCommand.PublishMinutes(OneIn(2)), new MeetingCommand.WithdrawMinutes(),
-            new MeetingCommand.TakeTheChair { Officer = Seat })),
+            new MeetingCommand.TakeTheChair { Officer = Seat }, new MeetingCommand.TakeNotes(MinutesNotes.Opening, "", Text))),
         _ => Makes(Any<MotionKind>()),
     };
 

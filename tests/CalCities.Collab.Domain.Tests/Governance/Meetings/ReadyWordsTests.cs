@@ -20,7 +20,7 @@ public sealed class ReadyWordsTests
         Assert.Empty(Names(InSession));
         Assert.Equal(["Adopt the consent calendar"], Names(InSession.Do(Chair, new MeetingCommand.CallItem(3))));
         var late = InSession.Do(Chair, new MeetingCommand.CallItem(5));
-        Assert.Equal(["Approve it as presented"], Names(late));
+        Assert.Equal(["Approve ‘A late matter’ as presented"], Names(late));
         Assert.Equal(["Elect The Mayor of Ojai"], Names(late.Do(Chair, new MeetingCommand.OpenNominations()).Do(Ana, new MeetingCommand.Nominate(Ana.Member, "The Mayor of Ojai")).Do(Chair, new MeetingCommand.CloseNominations())));
     }
 }

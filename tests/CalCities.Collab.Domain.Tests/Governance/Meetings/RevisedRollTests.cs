@@ -41,6 +41,14 @@ public sealed class RevisedRollTests
     }
 
     [Fact]
+    public void An_election_that_only_changes_an_office_is_not_recorded_as_a_change_of_seats()
+    {
+        var seats = EqGroup.Seats.SetItem(Ben.Member.Value, EqGroup.Seats[Ben.Member.Value] with { Role = Role.ViceChair });
+
+        Assert.Equal("The group’s officers changed", Following(InSession, EqGroup with { Seats = seats }).View().Record[^1].Text);
+    }
+
+    [Fact]
     public void A_ballot_cast_while_seated_counts_and_can_no_longer_be_changed()
     {
         var vacated = Following(BenVoted, WithoutBen);

@@ -143,11 +143,11 @@ public static class Parliamentarian
             MayVoid: business.BeforeVote is not null,
             Nominations: business.Leeway.TakesNominations,
             RulesSuspended: business.Leeway.AreRulesSuspended,
-            RollCallOnly: session.Rules.RemoteMakesRollCall && session.HasRemote,
+            RollCallOnly: session.IsRollCallOnly,
             RuledInOrder: business.Leeway.RuledInOrder)
         {
             LacksOnlyRecused = session.LacksOnlyRecused,
-            IsVoiceVoteBarred = !session.Rules.AllowsVoiceVote,
+            IsVoiceVoteBarred = session.Rules is { AllowsVoiceVote: false, IsInformal: false },
             NeedsCount = move.Act is Act.OpenVoiceVote && NeedsCount(session),
             IsListClosed = session.Speakers.IsListClosed,
             HidesBallots = wouldGo.Any(motion => MeetingSight.HidesBallots(session, motion)),

@@ -33,6 +33,9 @@ public static class ReadyWords
         where Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Substitute), ready.Words) is null
         select ready with { Name = $"Move the proposed motion as a substitute: {MotionText.Of(ready.Words)}" };
 
+    /// <summary>The motion on an item that recommends nothing.</summary>
+    public static string AsPresented(AgendaItem item) => $"Approve ‘{item.Text.Title.TrimEnd('.')}’ as presented";
+
     private static List<ReadyMotion> All(MeetingPlan plan, Session session, IEnumerable<MotionWords> waiting)
     {
         if (session.Item is not { } number || plan.Find(number) is not { } item)
@@ -68,7 +71,7 @@ public static class ReadyWords
         var others = Plain.Where(position => recommended is not { Condition: "" } || recommended.Position != position);
         if (item.Text.Bill is not null && takesPositions)
             ready.AddRange(others.Select(position => new ReadyMotion(MotionText.Of(position), new(position, "", ""))));
-        return ready.Count > 0 ? ready : [Said("Approve it as presented")];
+        return ready.Count > 0 ? ready : [Said(AsPresented(item))];
     }
 
     private static List<ReadyMotion> On(ResolutionText resolution, GroupId body)

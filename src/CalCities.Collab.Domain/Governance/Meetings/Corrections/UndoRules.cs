@@ -21,7 +21,10 @@ internal static class UndoRules
     {
         if (meeting.ItsSession is null || LastCommand(meeting.Journal) is not [var first, ..] steps)
             return null;
-        if (first.Actor.Member is not { } by || NameOf(meeting, first.Event) is not { } name)
+
+        // A step may begin by ending a speech, or by putting a raised hand on the list.
+        var main = steps.Find(step => step.Event is not (AskedToSpeak or SpeechEnded)) ?? first;
+        if (first.Actor.Member is not { } by || NameOf(meeting, main.Event) is not { } name)
             return null;
         return new(first.Version, by, name, steps.Exists(step => step.Event is Adjourned) ? first.Time + AfterAdjournment : null);
     }

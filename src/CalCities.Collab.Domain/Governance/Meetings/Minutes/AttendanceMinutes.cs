@@ -7,7 +7,7 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
 /// <param name="officers">The roll that says who held which office; null for the last one.</param>
-internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names, Roll? officers)
+internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names, Roll? officers, bool namesHolders)
 {
     /// <summary>The part of the paragraph on arrivals and departures, which follows the lists.</summary>
     public const int LastPart = 5;
@@ -77,7 +77,7 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names, Ro
     private string OfficeOf(MeetingSeat seat) => (officers?.Find(seat.Holder) ?? seat) switch
     {
         _ when view.Session!.Roll.IsByCity => "",
-        _ when seat.Occupant != seat.Holder => " (alternate)",
+        _ when seat.Occupant != seat.Holder => namesHolders ? $" (alternate for {names.Full(seat.Holder)})" : " (alternate)",
         { Seat.Role: Role.Chair } => " (Chair)",
         { Seat.Role: Role.ViceChair } => " (Vice Chair)",
         { Seat.IsSecretary: true } => " (Secretary)",

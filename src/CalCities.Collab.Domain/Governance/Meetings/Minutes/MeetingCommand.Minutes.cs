@@ -21,6 +21,13 @@ public abstract partial record MeetingCommand
     [GenerateSerializer, Immutable, Alias("meetings.list-staff")]
     public sealed record ListStaff(string Names) : MeetingCommand;
 
+    /// <summary>
+    /// Replaces the notes on an item, or on <see cref="MinutesNotes.Opening"/> or <see cref="MinutesNotes.Closing"/>. Each line becomes a
+    /// paragraph of the minutes. Was: the notes that the writer had seen.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.take-notes")]
+    public sealed record TakeNotes(int Item, string Was, string Text) : MeetingCommand;
+
     /// <summary>Lets anyone read the minutes once they are final, or already as a draft.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.publish-minutes")]
     public sealed record PublishMinutes(bool IncludesDraft) : MeetingCommand;

@@ -55,6 +55,9 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.staff-listed.v1")]
     public sealed record StaffListed(string Names, Byline By) : MeetingEvent;
 
+    [GenerateSerializer, Immutable, Alias("meetings.notes-taken.v1")]
+    public sealed record NotesTaken(int Item, string Text, Byline By) : MeetingEvent;
+
     /// <summary>Without the draft, they are public only while they are final.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.minutes-published.v1")]
     public sealed record MinutesPublished(bool IncludesDraft, Byline By) : MeetingEvent;

@@ -15,6 +15,8 @@ internal partial class MinutesDraft
 
     protected virtual bool TellsLackOfQuorum => true;
 
+    protected virtual bool NamesWhomAlternatesSatFor => true;
+
     private void WriteOpening(long first)
     {
         Heading(first, "Call to order and attendance");
@@ -26,6 +28,7 @@ internal partial class MinutesDraft
             Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
                 + $"{who} present. A quorum requires {quorum}{vacancies}."
                 + (TellsLackOfQuorum && present < quorum ? " There was no quorum." : "")
+                + (Session.Rules.IsInformal ? " The group met under informal rules." : "")
                 + (names.UsesCities ? " In votes, members are listed by their city." : ""));
         }
         else
@@ -39,11 +42,12 @@ internal partial class MinutesDraft
 
         if (view.Session is null)
             return;
-        var attendance = new AttendanceMinutes(view, names, Officers);
+        var attendance = new AttendanceMinutes(view, names, Officers, NamesWhomAlternatesSatFor);
         blocks.AddRange(attendance.Lists(first));
         if (call is not null && attendance.ComingAndGoing(call) is { } moves)
             Paragraph(new ParagraphKey(first, AttendanceMinutes.LastPart), Labeled("Arrivals and departures:", moves));
         WriteBeforeTheCall(first);
+        WriteNotes(MinutesNotes.Opening);
     }
 
     protected virtual int CountedByMistake(Proceeding called) => view.Proceedings
@@ -78,6 +82,7 @@ internal partial class MinutesDraft
             Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
         if (Undecided((Adjourned)step.Event, takenUp) is (var label, [_, ..] items))
             Paragraph(new(step.Version, 2), Labeled(label, Ended(string.Join("; ", items.Select(item => ItemOf(Plan, item))))));
+        WriteNotes(MinutesNotes.Closing);
         Paragraph(step, Ended($"The meeting was adjourned at {Time(ActionMinutes.Ended(view)!.Value, call?.At ?? Plan.Starts)}"));
     }
 

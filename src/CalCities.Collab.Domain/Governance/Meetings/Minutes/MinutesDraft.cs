@@ -81,6 +81,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
                 WriteCorrection(line);
         }
 
+        WriteRemainingNotes();
         WriteElections();
         return [.. blocks, .. CorrectionMinutes.OfOtherFacts(view), .. DisputeMinutes.OfDeclined(view)];
     }
@@ -265,7 +266,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 
         if (name is not null && !known.Names.Contains(name, StringComparer.Ordinal))
             known.Names.Add(name);
-        var text = known.Names.Count == 0 ? "No one spoke." : Ended(List(known.Names));
+        var text = known.Names.Count == 0 ? NoSpeakers : Ended(List(known.Names));
         if (known.Names.Count > 0 && label == PublicComment)
             text = $"{Plural.Word(known.Names.Count, "Speaker")}: {text}";
         var isAsItsHeading = label == PublicComment && IsForPublicComment();
@@ -360,6 +361,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void Heading(long line, string text)
     {
+        WriteNotes(sectionItems);
         if (line > lastElection)
             WriteElections();
         blocks.Add(new(new(line, ParagraphKey.HeadingPart), MinutesBlockKind.Heading, [new(text)]));

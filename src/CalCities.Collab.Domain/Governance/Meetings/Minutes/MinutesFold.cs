@@ -29,6 +29,7 @@ internal static class MinutesFold
         ParagraphRemoved e => minutes.Revised(new(e.Line, e.Part)),
         CorrectionsFinished => minutes with { Approved = minutes.Approved! with { AwaitsCorrections = false } },
         StaffListed e => minutes with { Staff = e.Names },
+        NotesTaken e => minutes with { Notes = minutes.Notes.SetItem(e.Item, e.Text), Lines = minutes.Lines.Add(recorded.Version) },
         MinutesPublished e => minutes with { Publication = e.IncludesDraft ? Publication.AlsoAsDraft : Publication.OnceFinal },
         MinutesWithdrawn => minutes with { Publication = Publication.Never },
         ApprovalRedated e => minutes with { Approved = minutes.Approved!.Redated(e) },
@@ -47,7 +48,7 @@ internal static class MinutesFold
         or Resumed or Adjourned or ChairTaken or ProTemNamed or ItemCalled or ItemFinished or CheckedIn or SteppedOut or Returned
         or Left or Recused or RecusalTakenBack or Recognised or ListClosed or ListOpened or Moved or Seconded or TakenUpWithoutSecond
         or DiedForWantOfSecond or RuledInOrder or ActRuledInOrder or MotionWithdrawn or AmendedByConsent or PointRaised or PointRuledOn
-        or SpeechesLimited or NominationsOpened or Nominated or NominationsClosed;
+        or SpeechesLimited or NominationsOpened or Nominated or NominationsClosed or NotesTaken;
 
     private static MinutesState Reopened(MinutesState minutes, Func<ImmutableList<MinutesAmended>, ImmutableList<MinutesAmended>> change) =>
         minutes with { Approved = minutes.Approved! with { AwaitsCorrections = true, Amendments = change(minutes.Approved.Amendments) } };

@@ -33,6 +33,10 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
     [Id(104)]
     public int FactsCorrected { get; init; }
 
+    /// <summary>What was typed for the minutes during the meeting, by item.</summary>
+    [Id(105)]
+    public ImmutableSortedDictionary<int, string> Notes { get; init; } = ImmutableSortedDictionary<int, string>.Empty;
+
     public bool ArePublic => Publication == Publication.AlsoAsDraft || (Publication == Publication.OnceFinal && AreFinal);
 
     /// <summary>The body approved the log, line by line, before there were action minutes. That text stays its minutes.</summary>

@@ -141,6 +141,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         ParagraphRemoved e => Line($"{e.By.DisplayName} removed a paragraph from the minutes"),
         CorrectionsFinished e => Line($"{e.By.DisplayName} finished entering the corrections"),
         StaffListed e => Line($"{e.By.DisplayName} listed the staff present: {(e.Names.Length == 0 ? "none" : e.Names)}"),
+        NotesTaken e => Line($"{e.By.DisplayName} saved notes for the minutes"),
         MinutesPublished e =>
             Line($"{e.By.DisplayName} published the minutes, {(e.IncludesDraft ? "also as a draft" : "once they are final")}"),
         MinutesWithdrawn e => Line($"{e.By.DisplayName} withdrew the minutes from the public"),
@@ -198,7 +199,11 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
 
     private string Revision(RollRevised e)
     {
-        var gone = e.Vacated.Concat(e.Emptied).Select(seat => before!.Roll.Find(seat)!.Called).OfType<string>();
+        var roll = before!.Roll;
+        if (e is { Vacated: [], Emptied: [] } && e.Vacancies == roll.Vacancies && Session.Roll.Seats.Count == roll.Seats.Count
+            && e.Seats.Any(now => roll.Find(now.Holder)?.Seat is { } was && (was.Role, was.IsSecretary) != (now.Role, now.IsSecretary)))
+            return "The group’s officers changed";
+        var gone = e.Vacated.Concat(e.Emptied).Select(seat => roll.Find(seat)!.Called).OfType<string>();
         return $"The roster changed: {string.Concat(gone.Select(name => $"{name} no longer sits; "))}"
             + $"{Session.Roll.Seats.Count} seats filled, {e.Vacancies} vacant, quorum {Session.QuorumNeeded}";
     }

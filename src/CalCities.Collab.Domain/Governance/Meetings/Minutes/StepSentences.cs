@@ -19,7 +19,7 @@ internal sealed class StepSentences(MeetingView view)
         Seconded or TakenUpWithoutSecond or VoteOpened or VoteVoided or MoreTimeAsked or Excepted => null,
         Recognised or SpeechesLimited or ListClosed or ListOpened or Rearranged or AgendaPosted or ItemTakenOver => null,
         ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
-        ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected or StaffListed => null,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected or StaffListed or NotesTaken => null,
         CorrectionProposed or CorrectionDropped or RecordCorrected or VoteCorrected or SourceChanged => null,
         MinutesAmended or AmendmentUndone or ApprovalRedated => null,
         MinutesPublished or MinutesWithdrawn or LateRecordSubmitted or LateRecordEnded => null,

@@ -76,8 +76,7 @@ public static class PlayedMembers
         (MemberId Seat, Side Side)? hand = session.Business switch
         {
             { Up.Kind: ItemKind.Informational } => (PracticeCast.Announcer, Side.Question),
-            { Up.Kind: ItemKind.Action, Top: null, AsksRecusals: false, Stage: <= Stage.Questions } =>
-                (PracticeCast.Questioner, Side.Question),
+            { Up.Kind: ItemKind.Action, Top: null, Stage: <= Stage.Questions } => (PracticeCast.Questioner, Side.Question),
             { Top: { } motion } when MayBeAmended(session, motion) => (PracticeCast.Amender, Side.Against),
             _ => null,
         };

@@ -22,17 +22,21 @@ internal static class SpeakersFold
             MeetingEvent.ListClosed => speakers with { IsListClosed = true },
             MeetingEvent.ListOpened => speakers with { IsListClosed = false },
 
-            MeetingEvent.SteppedOut e => Without(speakers, e.Seat.Equals),
-            MeetingEvent.Left e => Without(speakers, e.Seat.Equals),
-            MeetingEvent.RollRevised e => Without(speakers, seat => e.Vacated.Contains(seat) || e.Emptied.Contains(seat)),
+            MeetingEvent.SteppedOut e => Gone(e.Seat.Equals),
+            MeetingEvent.Left e => Gone(e.Seat.Equals),
+            MeetingEvent.RollRevised e => Gone(seat => e.Vacated.Contains(seat) || e.Emptied.Contains(seat)),
             MeetingEvent.Recused e when e.Item != before.Item => speakers,
-            MeetingEvent.Recused e => Without(speakers.Speech?.Speaker.Seat == e.Seat ? CutOff() : speakers, e.Seat.Equals),
+            MeetingEvent.Recused e => Gone(e.Seat.Equals),
 
             MeetingEvent.Recessed or MeetingEvent.VoteOpened => CutOff(),
             MeetingEvent.ItemCalled e => Without(CutOff(), seat => before.Roll.IsRecused(seat, e.Item)) with { IsListClosed = false },
             MeetingEvent.ItemFinished or MeetingEvent.Adjourned or MeetingEvent.CallToOrderUndone => CutOff() with { Waiting = [] },
             _ => throw MeetingFold.CannotFollow(recorded),
         };
+
+        // Whoever goes loses the floor, and their place on the list.
+        Speakers Gone(Func<MemberId, bool> goes) =>
+            Without(speakers.Speech?.Speaker.Seat is { } seat && goes(seat) ? CutOff() : speakers, goes);
 
         // A speech that something else ends counts as long as it lasted.
         Speakers CutOff() => Ended(speakers, speakers.Speech?.SecondsUntil(recorded.Time) ?? 0);

@@ -49,7 +49,7 @@ public sealed class PlayedMembersTests
     {
         var room = PracticeRoom.OnItem(4);
 
-        Assert.Empty(room.Played());
+        Assert.IsType<MeetingCommand.AskToSpeak>(Assert.Single(room.Played()));
         Assert.Empty(room.Do(new MeetingCommand.OpenStage(Stage.PublicComment)).Played());
     }
 

@@ -14,6 +14,8 @@ internal sealed class OldMinutesDraft(MeetingView view, MinutesNames names, Minu
 
     protected override bool TellsLackOfQuorum => false;
 
+    protected override bool NamesWhomAlternatesSatFor => false;
+
     protected override Roll? Officers => form < MinutesForm.Fourth ? null : base.Officers;
 
     protected override (Byline? Officer, Byline? Clerk) Signers => form < MinutesForm.Fifth ? default : base.Signers;
