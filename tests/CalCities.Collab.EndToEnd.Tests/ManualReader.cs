@@ -16,7 +16,7 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
                 return copy.textContent.replace(/\s+/g, ' ').trim().replace(/ …$/, '');
             };
             const away = part => !part ? 100 : part.textContent.includes(beside) ? 0 : 1 + away(part.parentElement);
-            const controls = [...document.querySelectorAll('button, a, summary')]
+            const controls = [...(document.querySelector('.action-dialog') ?? document).querySelectorAll('button, a, summary')]
                 .filter(control => control.checkVisibility() && !control.matches('[aria-disabled=true], :disabled') && away(control) < 100)
                 .sort((one, other) => away(one) - away(other) || !!one.closest('.places') - !!other.closest('.places'));
             return controls.find(control => shown(control) === words.replace(/ …$/, ''))
@@ -28,6 +28,9 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
         string.Concat(Directory.GetFiles(Path.Combine(Repository.Root, "docs", "use"), "*.md").Select(File.ReadAllText)));
 
     public IPage Page => visitor.Page;
+
+    /// <summary>A name on the stage, by what a tap on it does.</summary>
+    public Task Tap(string meaning) => Page.GetByRole(AriaRole.Button, new() { Name = meaning, Exact = true }).ClickAsync();
 
     public async Task Press(params string[] buttons)
     {

@@ -43,16 +43,39 @@ internal static class MeetingSteps
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = title })).ToBeVisibleAsync();
     }
 
-    /// <summary>Types a whole name into the picker with this label, and takes it with Enter.</summary>
-    public static async Task ChooseSeat(Visitor visitor, string label, string name)
+    public static ILocator CallItem(Visitor chair, int number) =>
+        chair.Page.GetByRole(AriaRole.Button, new() { Name = $"Call item {number}." });
+
+    public static ILocator Dialog(Visitor visitor) => visitor.Page.Locator(".action-dialog");
+
+    /// <summary>Opens a menu, such as Other actions or Move, and goes through its lists by the first words of each name.</summary>
+    public static async Task Choose(Visitor visitor, string menu, params string[] names)
     {
-        await visitor.Page.GetByLabel(label).FillAsync(name);
-        await visitor.Page.GetByLabel(label).PressAsync("Enter");
-        await Assertions.Expect(ChosenSeat(visitor, label)).ToHaveTextAsync(name);
+        await Press(visitor, menu);
+        foreach (var name in names)
+        {
+            var named = visitor.Page.Locator("b", new() { HasTextRegex = new($"^{name}") });
+            await Dialog(visitor).Locator(".actions button").Filter(new() { Has = named }).First.ClickAsync();
+        }
     }
 
-    public static ILocator ChosenSeat(Visitor visitor, string label) =>
-        visitor.Page.GetByLabel(label).Locator("..").GetByRole(AriaRole.Button, new() { Pressed = true });
+    /// <summary>Sends the open dialog's form, and waits until it is gone.</summary>
+    public static async Task Submit(Visitor visitor, string button)
+    {
+        await Dialog(visitor).GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        await Assertions.Expect(Dialog(visitor)).ToHaveCountAsync(0);
+    }
+
+    /// <summary>The chair seconds by tapping her own name, which comes first.</summary>
+    public static Task ChairSeconds(Visitor chair) =>
+        Part(chair, "Members").GetByRole(AriaRole.Button, new() { NameRegex = new(" seconds$") }).First.ClickAsync();
+
+    /// <summary>Enters an answer in a roll call for the member with this name.</summary>
+    public static async Task EnterVote(Visitor visitor, string name, string answer)
+    {
+        await Part(visitor, "Call the roll").GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        await Press(visitor, $"{answer} for this member");
+    }
 
     /// <summary>The place on the agenda of the first item that has these words.</summary>
     public static Task<int> PlaceOf(Visitor visitor, string words) =>
@@ -69,12 +92,10 @@ internal static class MeetingSteps
         await Assertions.Expect(chair.Page.GetByRole(AriaRole.Main)).ToContainTextAsync(new Regex(@"2 of \d+ present"));
         await Press(chair, "Call to order");
         await Press(chair, "Yes, call to order now");
-        await Press(chair, $"Call item {item}");
+        await CallItem(chair, item).ClickAsync();
         await Press(chair, "Continue to the report");
-        await Open(member, "Make a motion");
-        await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the ((staff )?recommendation|proposed motion)") })
-            .First.ClickAsync();
-        await Press(chair, "Second");
+        await Choose(member, "Move", "Move the ((staff )?recommendation|proposed motion)");
+        await ChairSeconds(chair);
         await Press(chair, "Open the roll call");
     }
 
@@ -89,9 +110,8 @@ internal static class MeetingSteps
         await Press(chair, "Close the vote");
         await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
         await Press(chair, "Finish the item");
-        // The button that adjourns during an item is replaced when the item ends, and its question goes with it.
         await Assertions.Expect(Button(chair, "Finish the item")).ToHaveCountAsync(0);
-        await Press(chair, "Adjourn …");
+        await Choose(chair, "Other actions", "Adjourn");
         await Press(chair, "Yes, adjourn");
     }
 }

@@ -70,7 +70,7 @@ internal sealed class SmallCommittee : IAsyncDisposable
         {
             await page.Locator("main[data-live]").WaitForAsync();
             await page.EvaluateAsync("to => Blazor.navigateTo(to)", $"/meetings/{Meeting}");
-            await page.WaitForFunctionAsync("title => document.querySelector('.room h1')?.textContent === title", Title);
+            await page.WaitForFunctionAsync("title => document.querySelector('main h1')?.textContent === title", Title);
         }
     }
 

@@ -27,7 +27,11 @@ public sealed partial class ManualWalkTests
         await TakeAVote(chair, clerk, member);
         await VoteAgainOnPaper(chair, clerk);
 
-        await chair.Press("Finish the item", "Recess", "Resume", "Adjourn …", "Yes, adjourn");
+        await chair.Press("Finish the item");
+        await chair.Sees("Next:");
+        await chair.Press("Other actions", "Recess", "Resume");
+        await chair.Sees("Next:");
+        await chair.Press("Other actions", "Adjourn", "Yes, adjourn");
         await clerk.Finds("Ended");
         await clerk.Press("Read the minutes", "Edit the minutes");
         await clerk.Page.GetByRole(AriaRole.Link, new() { Name = "Add below “Adjournment”" }).ClickAsync();
@@ -71,12 +75,12 @@ public sealed partial class ManualWalkTests
         await chair.Press("Meetings");
         await chair.Page.Locator($"main:has(#coming) a[href='/meetings/{Meeting}']").ClickAsync();
         await chair.Press("Open the roll", "Yes, open the roll now", "I am in the room");
-        await chair.Sees("Step out");
-        await chair.Press("Close the roll again", "Yes, close the roll");
+        await chair.Finds("1 of 63 present");
+        await chair.Press("Other actions", "Close the roll again", "Yes, close the roll");
         await clerk.Press("Open the roll", "Yes, open the roll now");
         await chair.Press("I am in the room");
         await member.Press("I am in the room");
-        await clerk.PressBeside(Personas.Find(Others[0].Value)!.DisplayName, "Check in");
+        await clerk.Tap($"Check in {Personas.Find(Others[0].Value)!.DisplayName}");
         foreach (var other in Others[1..])
             await Send(other.Value, Meeting.Stream, new MeetingCommand.CheckIn(other, other, false));
         await chair.Sees("There is a quorum.");
@@ -89,14 +93,14 @@ public sealed partial class ManualWalkTests
     {
         await chair.Press("Next:", "Finish the item");
         await chair.Sees("Next:");
-        await chair.PressBeside("SB 594", "Call");
-        await member.Press("No, none");
+        await chair.Pick("5. SB 594");
+        await member.Sees("I have a conflict of interest");
         await chair.Press("Continue to the report", "Open public comment");
-        await member.Press("For");
-        await chair.Press("Next speaker:", "Done", "Close public comment");
-        await member.Press("Make a motion");
+        await member.Press("Speak", "For");
+        await chair.Press("Next speaker:", "Done speaking", "Close public comment");
+        await member.Press("Move");
         await member.Pick("Move the staff recommendation");
-        await chair.Press("Second");
+        await chair.Tap("Mayor, Davis seconds");
     }
 
     private async Task TakeAVote(ManualReader chair, ManualReader clerk, ManualReader member)
@@ -108,15 +112,14 @@ public sealed partial class ManualWalkTests
         await member.Sees("Recorded");
         await member.Picture("meeting");
 
-        await clerk.Finds("4 to call");
+        await clerk.Finds("4 to vote");
         await clerk.Page.Keyboard.PressAsync("Home");
         await clerk.Page.Keyboard.PressAsync("n");
-        await clerk.Finds("3 to call");
-        await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Undo the last entry" }).ClickAsync();
-        await clerk.Finds("4 to call");
+        await clerk.Finds("3 to vote");
+        await clerk.Press("Undo last entry");
+        await clerk.Finds("4 to vote");
         await clerk.Page.Keyboard.PressAsync("y");
-        await clerk.Finds("3 to call");
-        await clerk.Picture("clerk", clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Call the roll", Exact = true }));
+        await clerk.Finds("3 to vote");
         await chair.Sees("Record 3 members as not voting");
         await chair.Picture("chairing");
 
@@ -125,37 +128,35 @@ public sealed partial class ManualWalkTests
         await member.Sees("Quorum lost");
         await chair.Sees("Void the vote and recess");
         foreach (var other in Others[4..7])
-            await clerk.PressBeside(Personas.Find(other.Value)!.DisplayName, "Is back");
+            await ChangeOnTheRoll(clerk, other, "Is back");
         await Send("staff", new GroupId("eq").Stream, new GroupCommand.VacateSeat(Others[^1]));
-        await chair.Sees("No longer seated:");
+        await member.Sees("No longer seated:");
+        await chair.Finds("33 of 63 present");
         await chair.Press("Record 3 members as not voting", "Close the vote");
         await member.Finds("Vote 1: adopted");
     }
 
     private static async Task VoteAgainOnPaper(ManualReader chair, ManualReader clerk)
     {
-        await chair.Press("Void vote 1");
+        await chair.Press("Other actions", "Void vote 1");
         await chair.Fill("Why?", "The wording was read wrongly.");
         await chair.Press("Void the vote");
-        await clerk.Press("Enter a vote that was taken on paper", "Open it from paper");
-        await clerk.Finds("Vote 2, from paper");
-        var sheet = clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Call the roll" });
-        await Assertions.Expect(sheet.Locator("[aria-current]")).ToBeVisibleAsync();
-        foreach (var yes in await sheet.GetByRole(AriaRole.Button, new() { Name = "Yes for", Disabled = false }).AllAsync())
-        {
-            await yes.ClickAsync();
-            await Assertions.Expect(yes).ToHaveAttributeAsync("aria-pressed", "true");
-        }
-
+        await clerk.Finds("The motion is pending again.");
+        await clerk.Press("Other actions", "Enter a vote that was taken on paper", "Open it from paper");
+        await clerk.Finds("Taken on paper (");
+        await Assertions.Expect(clerk.Page.Locator("[data-seat][aria-current]")).ToBeFocusedAsync();
+        await clerk.Page.Keyboard.TypeAsync(new('y', Others.Length + 1));
+        await clerk.Finds("Everyone is accounted for.");
         await clerk.Press("Close the vote");
-        await chair.Finds("Vote 2: adopted");
+        await chair.Finds("The motion is adopted");
     }
 
     private static async Task ChangeOnTheRoll(ManualReader clerk, MemberId member, string to)
     {
-        var name = Personas.Find(member.Value)!.DisplayName;
-        await clerk.Page.Locator("summary", new() { HasText = $"Change {name}" }).First.ClickAsync();
-        await clerk.PressBeside(name, to);
+        await clerk.Press("Other actions", "Change a member’s attendance or vote");
+        await clerk.Pick(Personas.Find(member.Value)!.DisplayName);
+        await clerk.Press(to);
+        await Assertions.Expect(clerk.Page.Locator(".action-dialog")).ToHaveCountAsync(0);
     }
 
     private async Task Send(string persona, StreamId to, ICommand command)

@@ -80,9 +80,15 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await committee.Do(new MeetingCommand.CloseVote(1));
         await orca.Until("Vote 1: adopted.");
         await committee.Do(new MeetingCommand.MakeMotion(SmallCommittee.Members[2], MotionKind.Amend, new(null, "", "Lower the fees")));
-        await orca.Until("Motion to amend by Council Member, Monterey (entered by the chair). Read it under On the floor.");
+        await orca.Until("Motion to amend by Council Member, Monterey (entered by the chair). Read it under the item.");
         await committee.Do(new MeetingCommand.SecondMotion(3, SmallCommittee.Members[3]));
         await Hears("Seconded.");
+
+        await member.TabTo(".member-bar button");
+        await Press("Return", "Speak dialog");
+        await orca.Press("Tab");
+        await Hears("For push button.");
+        await Press("Return", "You are on the list.");
     }
 
     [Fact]

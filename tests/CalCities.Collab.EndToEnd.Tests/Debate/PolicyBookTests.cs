@@ -41,8 +41,7 @@ public sealed class PolicyBookTests(DemonstrationHub hub, Chromium chromium) : I
 
         await using var mover = await chromium.Visit(hub.Address);
         await mover.SignIn("board-member-01", $"/meetings/{meeting}");
-        await Open(mover, "Make a motion");
-        await mover.Page.ClickAsync("[data-kind=Main]");
+        await MeetingSteps.Choose(mover, "Move", "Motion in other words");
         await mover.Page.GetByLabel("Policy book").SelectOptionAsync("Amend");
         await mover.Page.GetByLabel("Find a policy by its words").FillAsync("landfill");
         await Press(mover, "Choose Summary of Existing Policy and Guiding Principles 2.1");

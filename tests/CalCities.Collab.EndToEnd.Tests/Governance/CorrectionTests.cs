@@ -3,6 +3,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
+using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
 
@@ -22,10 +23,7 @@ public sealed class CorrectionTests(DemonstrationHub hub, Chromium chromium)
         await using var chair = await chromium.Visit(hub.Address, new(390, 844));
         await clerk.SignIn(Clerk, $"/meetings/{committee.Meeting}");
 
-        await Open(clerk, "End the item without a vote");
-        await clerk.Page.GetByLabel("How it ends").SelectOptionAsync(nameof(ItemEnding.Withdrawn));
-        await clerk.Picture("correction-console");
-        await Press(clerk, "End the item");
+        await Choose(clerk, "Other actions", "End the item without a vote", "Withdrawn");
         await clerk.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Undo the end of item") }).ClickAsync();
         await Assertions.Expect(Part(clerk, "On the floor")).ToContainTextAsync("Rates");
 

@@ -42,6 +42,7 @@ public sealed class ElectionTests(Chromium chromium)
         await Expect(first.Page.GetByText("from “Presdient” to “President”.")).ToBeVisibleAsync();
 
         await Press(staff, "Close voting");
+        await Press(staff, "Yes, close voting");
         await Expect(staff.Page.GetByRole(AriaRole.Button, new() { Name = "Drawn:" }).Last).ToBeVisibleAsync();
         await staff.Page.GetByText("Something went wrong").ClickAsync();
         await staff.Page.GetByLabel("Why?").FillAsync("A title was misspelled.");

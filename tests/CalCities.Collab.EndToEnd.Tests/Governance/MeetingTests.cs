@@ -7,6 +7,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
+using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;
 
 namespace CalCities.Collab;
@@ -67,13 +68,16 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await Assertions.Expect(phone.Page.GetByText("In session", new() { Exact = true })).ToBeVisibleAsync();
 
         // The consent calendar, less the item that a member pulls.
-        await Press(chair, "Call item 3");
-        await Use(keyboard, Button(keyboard, "Pull item 4 from the consent calendar"));
+        await CallItem(chair, 3).ClickAsync();
+        await Use(keyboard, Button(keyboard, "Pull an item"));
+        await keyboard.Page.GetByLabel("Which item").SelectOptionAsync(new SelectOptionValue { Label = "4. AB 306: building standards" });
+        await Use(keyboard, Button(keyboard, "Pull the item"));
         await Assertions.Expect(Part(phone, "Agenda")).ToContainTextAsync("pulled from the consent calendar");
-        await Press(phone, "Record me as abstaining on this item (number 3, without pulling it)");
+        await Choose(phone, "More", "Vote No or abstain");
+        await phone.Page.GetByLabel("Vote on that item").SelectOptionAsync("Abstain");
+        await Submit(phone, "Record it");
         await Assertions.Expect(Part(keyboard, "Agenda")).ToContainTextAsync($"{Name(OnPhone)}: recorded Abstain on this item");
-        await Open(phone, "Make a motion");
-        await Press(phone, "Adopt the consent calendar");
+        await Choose(phone, "Move", "Adopt the consent calendar");
         await Use(keyboard, Button(keyboard, "Second"));
         await Look("motion", chair, keyboard, phone);
         await Assertions.Expect(Part(chair, "Next step")).ToContainTextAsync("Public comment on this item has not been heard yet.");
@@ -86,77 +90,77 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
 
         // The pulled item, by a show of hands.
         await Press(chair, "Next: 4. AB 306: building standards");
-        await Move(clerk, WithoutDevice, OnPhone, "Move the staff recommendation: Oppose");
+        await Move(clerk, Name(WithoutDevice), Name(OnPhone));
         await Press(chair, "Show of hands");
-        await Part(clerk, "For the chair").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
         await Press(clerk, "Enter the count");
+        await Dialog(clerk).GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
+        await Dialog(clerk).GetByLabel("No", new() { Exact = true }).FillAsync("0");
+        await Submit(clerk, "Save the count");
         await Press(chair, "Close the vote: 5 yes, 0 no, 0 abstaining");
         await Results(keyboard, "Vote 2: adopted");
         await Press(chair, "Finish the item");
         // The bill: who has an interest goes out of it, the others speak.
-        await Press(chair, "Call item 5");
-        await Use(keyboard, Button(keyboard, "No, none"));
-        await Press(recused, "Yes, I have one …");
+        await CallItem(chair, 5).ClickAsync();
+        await Press(recused, "I have a conflict of interest");
         await recused.Page.GetByLabel("Describe the interest for the record").FillAsync("My family owns land beside a landfill.");
         await Look("interests", chair, keyboard, phone, recused);
-        await Press(recused, "Take no part in it");
+        await Submit(recused, "Record the recusal");
         await Assertions.Expect(recused.Page.GetByText("You are recused", new() { Exact = true })).ToBeVisibleAsync();
-        await Assertions.Expect(Row(chair, Recused)).ToContainTextAsync("recused");
-        await Press(chair, "Continue to the report");
-        await Assertions.Expect(phone.Page.GetByText("Do you have a conflict of interest in")).ToHaveCountAsync(0);
+        await Assertions.Expect(Row(keyboard, Recused)).ToContainTextAsync("recused");
         await Press(chair, "Open public comment");
-        await Open(clerk, "Add someone without an account");
-        await Part(clerk, "Speakers").GetByLabel("Name", new() { Exact = true }).FillAsync("A resident of Arcata");
-        await Press(clerk, "Add to the list");
+        await Assertions.Expect(Button(phone, "I have a conflict of interest")).ToHaveCountAsync(0);
+        await Press(clerk, "Add a speaker");
+        await Dialog(clerk).GetByLabel("Name", new() { Exact = true }).FillAsync("A resident of Arcata");
+        await Submit(clerk, "Add to the list");
         await Press(chair, "Next speaker: A resident of Arcata");
+        await Use(keyboard, Button(keyboard, "Speak"));
         await Use(keyboard, Button(keyboard, "For"));
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync("A resident of Arcata has the floor");
         await Look("speaker", keyboard, phone);
         await Assertions.Expect(Part(phone, "Speakers").GetByRole(AriaRole.Timer)).ToContainTextAsync(" left");
-        await Press(chair, "Done");
-        await Assertions.Expect(Button(chair, "Done")).ToHaveCountAsync(0);
+        await Press(chair, "Done speaking");
+        await Assertions.Expect(Button(chair, "Done speaking")).ToHaveCountAsync(0);
         await Press(chair, $"Next speaker: {Name(AtKeyboard)}");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(AtKeyboard)} has the floor");
-        await Press(chair, "Done");
-        await MeetingSteps.ChooseSeat(clerk, "Act for a member without a device", Name(WithoutDevice));
-        await Press(clerk, "Against");
-        await Look("entered", clerk);
-        await Part(clerk, "Enter for a member").GetByRole(AriaRole.Button, new() { Name = "Done" }).ClickAsync();
-        await Press(chair, $"Next speaker: {Name(WithoutDevice)}");
-        await Press(chair, "Done");
-
-        // Who has no device asks the clerk, who enters it where the member would press it.
-        await MeetingSteps.ChooseSeat(clerk, "Act for a member without a device", Name(WithoutDevice));
-        await Press(clerk, "Question");
-        await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(WithoutDevice)} (entered by the clerk) Question");
-        await Look("entering", clerk);
-        await Press(clerk, $"Withdraw {Name(WithoutDevice)}");
-        await Press(clerk, "Done");
+        await Press(chair, "Done speaking");
+        await Press(clerk, $"Recognize {Name(WithoutDevice)}");
+        await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(WithoutDevice)} has the floor");
+        await Press(chair, "Done speaking");
 
         // A basic motion, an amendment and a substitute; a fourth has to wait and says why.
-        await Use(keyboard, keyboard.Page.Locator("summary", new() { HasText = "Make a motion" }));
-        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the staff recommendation: Support if amended") }));
+        await Use(keyboard, Button(keyboard, "Move"));
+        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { Name = "Move the staff recommendation: Support if amended" }));
         await Press(phone, "Second");
-        await Write(phone, MotionKind.Amend, "and asks for hearings in the evening");
+        await Assertions.Expect(Button(phone, "Second")).ToHaveCountAsync(0);
+        await Choose(phone, "Move", "Motion to amend");
+        await phone.Page.GetByLabel("Words to add").FillAsync("and asks for hearings in the evening");
+        await Look("amending", phone);
+        await Submit(phone, "Move it");
         await Use(keyboard, Button(keyboard, "Second"));
-        await Write(chair, MotionKind.Substitute, "and asks the author for two more hearings", "eq-chair");
+        await Assertions.Expect(Button(chair, "Amend")).ToBeVisibleAsync();
+        await Choose(chair, "Other actions", "Substitute motion");
+        await chair.Page.GetByLabel("What it does").SelectOptionAsync("Watch");
+        await chair.Page.GetByLabel("Exact words").FillAsync("and asks the author for two more hearings");
+        await Submit(chair, "Next: who moves it");
+        await Press(chair, $"{Name("eq-chair")} moves");
         await Press(phone, "Second");
         await Assertions.Expect(Part(keyboard, "On the floor").Locator(".motion")).ToHaveCountAsync(3);
-        await Use(keyboard, keyboard.Page.Locator("summary", new() { HasText = "Make a motion" }));   // closed again by the motion before
-        var fourth = keyboard.Page.Locator("button[data-kind=Substitute]");
-        await Use(keyboard, fourth);
-        await Assertions.Expect(fourth).ToHaveAttributeAsync("aria-disabled", "true");
-        await Assertions.Expect(Part(keyboard, "On the floor").GetByRole(AriaRole.Alert)).ToHaveTextAsync(await keyboard.Page.Locator("#" + await fourth.GetAttributeAsync("aria-describedby")).InnerTextAsync());
+        await Use(keyboard, Button(keyboard, "Move"));
+        await Use(keyboard, Button(keyboard, "Show what is not in order now"));
+        await Assertions.Expect(Dialog(keyboard).Locator("[aria-disabled]", new() { HasText = "Substitute motion" }))
+            .ToContainTextAsync("3 motions are on the floor");
+        await keyboard.Page.Keyboard.PressAsync("Escape");
         await Look("three-motions", chair, keyboard, phone);
 
         // A point of order halts the floor until the chair rules.
-        await Open(phone, "Raise a point of order");
+        await Choose(phone, "Move", "Point of order");
         await phone.Page.GetByLabel("What is not in order?").FillAsync("Staff has not reported yet.");
         await Press(phone, "Raise it");
         await Assertions.Expect(keyboard.Page.GetByText("Business pauses until the chair rules.")).ToBeVisibleAsync();
         await Look("point-of-order", chair, phone);
-        await chair.Page.GetByLabel("Reason for the ruling").FillAsync("The report is in the packet.");
         await Press(chair, "Not well taken");
+        await chair.Page.GetByLabel("Reason for the ruling").FillAsync("The report is in the packet.");
+        await Submit(chair, "Enter the ruling");
         await Assertions.Expect(keyboard.Page.GetByText("Business pauses until the chair rules.")).ToHaveCountAsync(0);
 
         // The substitute: opened, voided and taken again.
@@ -169,7 +173,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await wall.SignIn("follower", $"{Meeting}/screen");
         await Assertions.Expect(wall.Page.Locator(".tally p")).ToHaveTextAsync(["0 ✓ Yes", "2 ✕ No", "0 Abstain"]);
         await Look("vote-open", chair, clerk, keyboard, phone, recused, wall);
-        await Open(chair, "Void vote 3");
+        await Choose(chair, "Other actions", "Void vote 3");
         await chair.Page.GetByLabel("Why?").FillAsync("The wording was read wrongly.");
         await Press(chair, "Void the vote");
         await Results(phone, "Vote 3: void");
@@ -182,8 +186,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await Assertions.Expect(Receipt(keyboard)).ToContainTextAsync("You can change it until the chair closes the vote.");
         await phone.Page.GotoAsync("about:blank");
         await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "No", Exact = true }).ClickAsync();
-        await Press(clerk, $"Abstain for {Name(WithoutDevice)}");
-        await Assertions.Expect(Row(chair, OnPhone)).ToContainTextAsync("not connected");
+        await EnterVote(clerk, Name(WithoutDevice), "Abstain");
+        await Assertions.Expect(Row(keyboard, OnPhone)).ToContainTextAsync("not connected");
         await Button(chair, "Close the vote").ClickAsync(new() { Force = true });   // told to be out of order, and pressed all the same
         await Assertions.Expect(Part(chair, "Next step").GetByRole(AriaRole.Alert))
             .ToContainTextAsync($"Not yet accounted for: {Name(OnPhone)}.");
@@ -214,19 +218,19 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         phone.Forgive("Failed to");
         await phone.Page.RouteAsync("**/_blazor/**", route => route.AbortAsync());
         await phone.DropConnection();
-        await Assertions.Expect(Row(chair, OnPhone)).ToContainTextAsync("in the room, not connected");
+        await Assertions.Expect(Row(keyboard, OnPhone)).ToContainTextAsync("in the room, not connected");
         await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
         await phone.Page.UnrouteAsync("**/_blazor/**");
-        await Assertions.Expect(Row(chair, OnPhone)).Not.ToContainTextAsync("not connected");
+        await Assertions.Expect(Row(keyboard, OnPhone)).Not.ToContainTextAsync("not connected");
 
         // Without a quorum the page says what is left to do.
-        await Press(phone, "Leave the meeting");
-        await Press(recused, "Leave the meeting");
+        await Choose(phone, "More", "Leave the meeting");
+        await Choose(recused, "More", "Leave the meeting");
         await ChangeOnTheRoll(clerk, WithoutDevice, "Left");
         await Assertions.Expect(keyboard.Page.GetByText("No quorum: 2 of 63 present, 3 needed")).ToBeVisibleAsync();
         await Assertions.Expect(Part(keyboard, "On the floor")).ToContainTextAsync("adjourn, recess, set a time to meet again, or call absentees");
         await Look("no-quorum", chair, keyboard, phone);
-        await Press(chair, "Adjourn …");
+        await Press(chair, "Adjourn");
         await Press(chair, "Yes, adjourn");
 
         await Assertions.Expect(keyboard.Page.GetByText("Ended", new() { Exact = true })).ToBeVisibleAsync();
@@ -280,20 +284,19 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await Press(president, "Call to order");
         await Press(president, "Yes, call to order now");
         await QuorumAndDelegateReadTheSameEverywhere(one, first);
-        await Press(president, "Call item 3");
-        await MeetingSteps.ChooseSeat(clerk, "Moved by", $"{first} (Voting Delegate)");
-        await MeetingSteps.ChooseSeat(clerk, "Seconded by (optional)", $"{last} (Voting Delegate)");
-        await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Move the staff recommendation" }).ClickAsync();
+        await CallItem(president, 3).ClickAsync();
+        await Move(clerk, $"{first} (Voting Delegate)", $"{last} (Voting Delegate)");
         await Press(president, "Open the roll call");
         await NothingCoversTheBallot(one);
         await Press(one, "Yes");
         await Assertions.Expect(Receipt(one)).ToContainTextAsync("Recorded: Yes.");
         await Assertions.Expect(Button(president, "Yes")).ToHaveCountAsync(0);
+        await Assertions.Expect(president.Page.Locator("[data-seat]:visible")).ToContainTextAsync([last]);
         await Look("assembly", president, clerk, one);
         await one.Page.GotoAsync("/");
         await Assertions.Expect(one.Page.Locator(".duty").First).ToContainTextAsync("You voted Yes");
         await one.Page.Locator(".duty").GetByRole(AriaRole.Link, new() { Name = "Change" }).ClickAsync();
-        await Press(clerk, $"Yes for {last} (Voting Delegate)");
+        await EnterVote(clerk, $"{last} (Voting Delegate)", "Yes");
         await Press(president, "Close the vote");
 
         await Results(one, "Vote 1: adopted");
@@ -403,38 +406,25 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await VoteByKeyboard(keyboard, "Yes", "Tab");
         await Press(phone, "Yes");
         await Press(chair, "Yes");
-        await Press(clerk, $"Yes for {Name(WithoutDevice)}");
+        await EnterVote(clerk, Name(WithoutDevice), "Yes");
         await Assertions.Expect(Part(chair, "Vote")).ToContainTextAsync("4 yes, 0 no, 0 abstaining, 0 to vote.");
         await close(Button(chair, "Close the vote"));
     }
 
-    private static async Task Write(Visitor visitor, MotionKind kind, string words, string? mover = null)
+    /// <summary>The clerk enters the item's own motion before the chair asks for one, with a tap on each name.</summary>
+    private static async Task Move(Visitor clerk, string mover, string seconder)
     {
-        await visitor.Page.Locator($"button[data-kind={kind}]:not([aria-disabled])").ClickAsync();
-        await visitor.Page.GetByLabel("What it does").SelectOptionAsync(kind == MotionKind.Amend ? "SupportIfAmended" : "Watch");
-        await visitor.Page.GetByLabel("Exact words").FillAsync(words);
-        if (mover is not null)
-            await MeetingSteps.ChooseSeat(visitor, "Moved by", Name(mover));
-        await Press(visitor, "Move it");
-    }
-
-    /// <summary>The clerk enters a motion that a member speaks, in three presses: who moved it, who seconded it, and the ready words.</summary>
-    private static async Task Move(Visitor clerk, string mover, string seconder, string button)
-    {
-        await MeetingSteps.ChooseSeat(clerk, "Moved by", Name(mover));
-        await MeetingSteps.ChooseSeat(clerk, "Seconded by (optional)", Name(seconder));
-        await Press(clerk, button);
+        await Press(clerk, "Enter a motion");
+        await Press(clerk, $"{mover} moves");
+        await Press(clerk, $"{seconder} seconds");
         await Assertions.Expect(Part(clerk, "On the floor"))
-            .ToContainTextAsync($"{Name(mover)} (entered by the clerk) · seconded by {Name(seconder)} (entered by the clerk)");
+            .ToContainTextAsync($"{mover} (entered by the clerk) · seconded by {seconder} (entered by the clerk)");
     }
 
     private static Task CheckInByTheClerk(Visitor clerk, string persona) => Press(clerk, $"Check in {Name(persona)}");
 
-    private static async Task ChangeOnTheRoll(Visitor clerk, string persona, string to)
-    {
-        await Row(clerk, persona).Locator("summary").ClickAsync();   // closed again by the change before
-        await Row(clerk, persona).GetByRole(AriaRole.Button, new() { Name = to, Exact = true }).ClickAsync();
-    }
+    private static Task ChangeOnTheRoll(Visitor clerk, string persona, string to) =>
+        Choose(clerk, "Other actions", "Change a member’s attendance", $"{Name(persona)}$", to);
 
     /// <summary>No page has a serious barrier, or breaks a rule of the layout.</summary>
     private static async Task Look(string step, params Visitor[] visitors)

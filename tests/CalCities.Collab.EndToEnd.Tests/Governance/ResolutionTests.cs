@@ -59,7 +59,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await using var secondPhone = seconder;
         await using var wall = await Visit(host, "clerk", "/meetings/assembly-next/screen");
         await Move(mover, "Adopt Resolution 3", seconder);
-        await mover.Page.Locator(".offers [data-kind=Amend]").ClickAsync();
+        await Choose(mover, "Move", "Motion to amend");
         await mover.Page.GetByLabel("Line to change").SelectOptionAsync("2");
         await mover.Page.GetByLabel("Line 2 should read").FillAsync("RESOLVED, that the league asks for a fund within 90 days.");
         await Expect(mover.Page.Locator(".preview ins")).ToContainTextAsync("90");
@@ -108,8 +108,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await using var firstPhone = mover;
         await using var secondPhone = seconder;
         await Expect(Part(mover, "On the floor")).ToContainTextAsync("Vote to refer it");
-        await Open(mover, "Make a motion");
-        await mover.Page.Locator("[data-kind=Refer]").ClickAsync();
+        await Choose(mover, "Move", "Motion to refer");
         await mover.Page.Locator("#destination").SelectOptionAsync("gtlr");
         await Press(mover, "Move it");
         await Press(seconder, "Second");
@@ -162,15 +161,14 @@ public sealed class ResolutionTests(Chromium chromium)
 
     private static async Task Call(Visitor chair, string words)
     {
-        await Press(chair, $"Call item {await PlaceOf(chair, words)}");
+        await CallItem(chair, await PlaceOf(chair, words)).ClickAsync();
         await Press(chair, "Continue to the report");
     }
 
     private static async Task Move(Visitor mover, string motion, Visitor seconder)
     {
-        await Open(mover, "Make a motion");
-        await Press(mover, motion);
-        await Press(seconder, "Second");
+        await Choose(mover, "Move", $"{motion}$");
+        await (await seconder.Page.Locator(".chair-stage").CountAsync() > 0 ? ChairSeconds(seconder) : Press(seconder, "Second"));
     }
 
     private static async Task Carry(Visitor chair, params Visitor[] voters)

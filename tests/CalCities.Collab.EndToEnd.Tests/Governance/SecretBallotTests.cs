@@ -110,6 +110,7 @@ public sealed class SecretBallotTests(Chromium chromium)
         await Vote(last, "choice-1");
         Assert.Equal(404, (await first.Page.APIRequest.GetAsync($"{Election}/encrypted-ballots")).Status);
         await Press(staff, "Close voting");
+        await Press(staff, "Yes, close voting");
 
         await Count(first, codes[0], codes[2]);
         await Expect(first.Page.GetByText("One more sheet is needed.")).ToBeVisibleAsync();

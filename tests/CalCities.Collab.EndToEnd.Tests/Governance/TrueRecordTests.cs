@@ -4,6 +4,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
+using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
 
@@ -29,22 +30,19 @@ public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
         await chair.SignIn(Chair, $"/meetings/{committee.Meeting}");
         await phone.SignIn(seconder.Value, $"/meetings/{committee.Meeting}");
 
-        await MeetingSteps.ChooseSeat(chair, "Moved by", Name(mover));
-        await committee.Do(new MeetingCommand.Return(early));
-        await chair.Page.GetByLabel("Seconded by (optional)").FillAsync(Name(early));
-        await Assertions.Expect(chair.Page.Locator("#second-found")).ToContainTextAsync(Name(early));
-        await Assertions.Expect(MeetingSteps.ChosenSeat(chair, "Moved by")).ToHaveTextAsync(Name(mover));
-        await Open(chair, "Make a motion");
-        await Press(chair, "Motion to refer");
+        await Choose(chair, "Other actions", "Motion to refer");
         await chair.Page.GetByLabel("Refer to").SelectOptionAsync("desert-mountain");
         await chair.Page.GetByLabel("Instructions (optional)").FillAsync("to report back in May");
         Assert.Empty(await chair.SeriousBarriers());
-        await Press(chair, "Move it");
+        await Submit(chair, "Next: who moves it");
+        await committee.Do(new MeetingCommand.Return(early));
+        await Button(chair, $"{Name(early)} moves").WaitForAsync();
+        await Press(chair, $"{Name(mover)} moves");
         await Assertions.Expect(Part(phone, "On the floor").Locator(".motion")).ToContainTextAsync(Name(mover));
         await Press(phone, "Second");
 
-        await Open(chair, "Other actions");   // someone waits to speak, so the bar offers only a roll call
-        await Press(chair, "Ask for unanimous consent");
+        await Assertions.Expect(Part(chair, "On the floor")).ToContainTextAsync("seconded by");
+        await Choose(chair, "Other actions", "Ask for unanimous consent");
         await phone.SendsPresses();
         await phone.Page.EvaluateAsync(SetLine, true);
         await Press(phone, "I object: call the roll");

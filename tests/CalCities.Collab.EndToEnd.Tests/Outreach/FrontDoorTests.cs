@@ -107,7 +107,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Steps("Finish the item", "Next:", "Continue to the report", "Open public comment", "Close public comment");
         await Steps("Open the roll call");
         await Vote();
-        await Steps("Finish the item", "Next: 4.", "Continue to the report", "Next speaker:");
+        await Steps("Finish the item", "Next: 4.", "Next speaker:");
         await Steps("Open public comment", "Close public comment");
         await Steps("Next speaker:");
         await Follow(chair, "See the wall");
@@ -173,6 +173,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
 
         await Do(new MeetingCommand.OpenVote(1, VoteMethod.HandCount), new MeetingCommand.EnterHands(1, seated.Count, 0, 0));
         await Do(new MeetingCommand.CloseVote(1));
+        await MeetingSteps.Choose(chair, "Other actions", "Results");
         await Shows(chair, ".result .passage", Old);
         await chair.Page.GotoAsync($"/meetings/{meeting}/record");
         await Shows(chair, "section.record", Old);

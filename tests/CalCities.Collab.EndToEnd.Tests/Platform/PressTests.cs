@@ -4,6 +4,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
+using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
 
@@ -23,11 +24,12 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             field.value = 'Words';
             field.dispatchEvent(new Event('change', { bubbles: true }));
           }
-          const words = button => [...button.childNodes].filter(node => node instanceof Text).map(node => node.data).join('').trim();
-          const left = [...document.querySelectorAll(':is(.next-step, .room) button:not([aria-disabled=true])')]
-            .filter(button => button.checkVisibility() && !known.includes(words(button)));
+          const words = button => button.matches('.seats > *') ? 'A name' : button.textContent.trim();
+          const left = [...document.querySelectorAll(':is(.next-step, .room, .chair-stage, .member-bar) button:not([aria-disabled=true])')]
+            .filter(button => button.checkVisibility({ visibilityProperty: true }) && !button.matches('[aria-haspopup], [data-seat]'))
+            .filter(button => !known.includes(words(button)));
           const next = left.find(button => !button.wasFound) ?? left[0];
-          for (const button of document.querySelectorAll(':is(.next-step, .room) button')) {
+          for (const button of document.querySelectorAll(':is(.next-step, .room, .chair-stage, .member-bar) button')) {
             button.wasFound = true;
             button.toggleAttribute('data-next', button === next);
           }
@@ -56,16 +58,17 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Twice(chair, "Open public comment", "StageOpened");
         await committee.Meet(Moment.Speaking, chair);
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");
-        await Twice(chair, $"Recognize {Name(Member)}", "AskedToSpeak SpeechEnded Recognised");
+        await Twice(chair, "Done speaking", "SpeechEnded");
         await committee.Meet(Moment.RollCall, clerk);
-        await Assertions.Expect(Button(clerk, "No answer")).ToBeEnabledAsync();
-        await TwiceInTheGrid($"Yes for {Name(new(Chair))}", "Voted");
-        await TwiceInTheGrid("No answer", "DidNotAnswer");
+        await Assertions.Expect(clerk.Page.Locator("[data-seat][aria-current]")).ToBeFocusedAsync();
+        await TwiceInTheGrid("Yes for this member", "Voted");
+        await TwiceInTheGrid("No answer for this member", "DidNotAnswer");
 
         var row = clerk.Page.Locator($"[data-seat={Member}]");
-        var aimed = await Aim(Button(clerk, $"Yes for {Name(Member)}"));
+        await row.ClickAsync();
+        var aimed = await Aim(Button(clerk, "Yes for this member"));
         await committee.Do(new MeetingCommand.Cast(1, Member, Choice.No, 1), Member.Value);
-        await Assertions.Expect(row.GetByText("own device")).ToHaveCountAsync(isSlow ? 0 : 1);
+        await Assertions.Expect(row.GetByText("phone")).ToHaveCountAsync(isSlow ? 0 : 1);
         await aimed.Press();
         await aimed.FreeTheLine();
         await Assertions.Expect(row).ToContainTextAsync("Yes not recorded");
@@ -134,7 +137,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         // The phone's vote appears on the next name but one. Then the hub falls silent, and she makes a slip and undoes it.
         await clerk.Page.Keyboard.TypeAsync(keys[..(phone - 1)]);
         await committee.Do(new MeetingCommand.Cast(1, Member, Choice.No, 1), Member.Value);
-        await Assertions.Expect(rows.Nth(phone)).ToContainTextAsync("own device");
+        await Assertions.Expect(rows.Nth(phone)).ToContainTextAsync("phone");
         await clerk.Page.EvaluateAsync("window.held = []");
         await clerk.Page.Keyboard.TypeAsync($"au{keys[(phone - 1)..]}");
         await Finger.FreeTheLine(clerk.Page);
@@ -170,9 +173,9 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await finger.HoldTheLine();
         await committee.Do(new MeetingCommand.Recognise(3, 60));
         await chair.Page.WaitForFunctionAsync("() => held.length > 0");
-        await Press(chair, "Done");
+        await Press(chair, "Done speaking");
         await finger.FreeTheLine();
-        await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync("The speaker has changed, so nothing was done.");
+        await Assertions.Expect(Part(chair, "Next step")).ToContainTextAsync("The speaker has changed, so nothing was done.");
         Assert.Equal(new MeetingEvent.Recognised(3, 60), (await committee.News())[^1]);
     }
 
@@ -209,7 +212,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         }
 
         TestContext.Current.TestOutputHelper!.WriteLine($"{pressed.Count} buttons: {string.Join("; ", pressed)}");
-        Assert.InRange(pressed.Count, Effort.Of(gate: 30, full: 80), int.MaxValue);
+        Assert.InRange(pressed.Count, Effort.Of(gate: 15, full: 50), int.MaxValue);
 
         // One press can add several items.
         static object EffectOf(MeetingEvent happened) => happened switch
@@ -234,7 +237,8 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Press(chair, "Yes, open the roll now");
         await Assertions.Expect(Button(chair, "I am in the room")).ToBeInViewportAsync();
         await Shows(phone, "Roll open");
-        await Press(chair, "Close the roll again");
+        await Choose(chair, "Other actions", "Close the roll again");
+        await Press(chair, "Yes, close the roll");
         await Assertions.Expect(Button(phone, "I am in the room")).ToHaveCountAsync(0);
 
         await committee.Meet(Moment.QuorumLost, chair, phone);
@@ -256,6 +260,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Press(chair, "Record 2 members as not voting");
         await Press(chair, "Close the vote");
         await Shows(phone, "Vote 2: adopted, 2 yes, 0 no");
+        await Choose(chair, "Other actions", "Results");
         foreach (var silent in SmallCommittee.Members[2..])
             await Assertions.Expect(chair.Page.Locator(".result").First).ToContainTextAsync(Name(silent));
         await chair.Leave();

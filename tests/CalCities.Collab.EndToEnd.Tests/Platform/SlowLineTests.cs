@@ -60,25 +60,21 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_page_keeps_working_when_the_control_that_should_get_the_focus_is_gone()
     {
-        var seat = SmallCommittee.Members[0];
         await using var committee = await Found(hub.Address);
         await committee.Meet(Moment.Speaking);
-        await using var member = await Enter(seat.Value, $"/meetings/{committee.Meeting}");
-        await Open(member, "Make a motion");
-        await member.Page.ClickAsync("[data-kind=Main]");
-        await Expect(member.Page.Locator(".writing h3")).ToBeFocusedAsync();
-        var finger = await Finger.Over(Button(member, "Cancel"));
+        await using var chair = await Enter(Chair, $"/meetings/{committee.Meeting}");
+        await Button(chair, "Screens").WaitForAsync();
+        var finger = await Finger.Over(Button(chair, "Next speaker: A resident"));
 
         await finger.HoldTheLine();
-        await Press(member, "Cancel");
-        await finger.HeldBack("Make a motion");
-        await committee.Do(new MeetingCommand.Leave(seat), Clerk);
-        await finger.HeldBack("I am in the room");
-        await Finger.FreeTheLineAndWaitForFocus(member.Page);
+        await Press(chair, "Next speaker: A resident");
+        await finger.HeldBack("has the floor");
+        await chair.Page.Locator(".next-step .script").EvaluateAsync("words => words.remove()");
+        await Finger.FreeTheLineAndWaitForFocus(chair.Page);
 
-        await Press(member, "I am in the room");
-        await Expect(member.Page.Locator("summary", new() { HasText = "Make a motion" })).ToBeVisibleAsync();
-        await member.Leave();
+        await Press(chair, "Next speaker: A grocer");
+        await Expect(Part(chair, "Speakers")).ToContainTextAsync("A grocer has the floor");
+        await chair.Leave();
     }
 
     [Fact]

@@ -1,5 +1,3 @@
-using System.Collections.Frozen;
-using System.Collections.Immutable;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
@@ -10,49 +8,18 @@ using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The room of one meeting: before it the agenda, in it floor, vote, speakers and roll, after it the record.</summary>
+/// <summary>Watches one meeting for <see cref="MeetingModel"/>, and draws it as the chair's stage or a member's page.</summary>
 public sealed partial class MeetingPage : LiveComponent
 {
     private Watch<MeetingView>? watch;
     private IndexWatch<SeatNames>? roster;
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<ElectionList>? elections;
-    private Room? room;
     private PrivateNotes? notes;
-    private bool looked, callsRoll;
-    private string actsFor = "";
-    private int lastVote;
-    private ImmutableArray<Passing> passing;
-    private long version;
-
-    /// <summary>A browser that is back on the line has all drawn anew, so that its clocks are set by the present time.</summary>
-    private bool isHere;
-    private Spoken? spoken;
-    private MotionNeeds needs = new();
-    private ElementReference told;
-
-    /// <summary>What the last press did. It stays while that holds: leaving with the focus, it would pull the next button away.</summary>
-    private (string? Sentence, object? At) said;
-    private bool isTelling;
-
-    /// <summary>All that the page rests on but how an open vote stands and who is connected: most of its cards rest on no more.</summary>
-    private object setting = new();
+    private MeetingModel? model;
+    private bool isMissing;
 
     [Parameter, EditorRequired] public required string Id { get; set; }
-
-    private bool IsPresent => room?.Mine is { Attendance: Attendance.Present };
-
-    /// <summary>The packet's address, once there is something in it.</summary>
-    private string? Packet => room is { View.Meeting.IsPractice: false, View.State: not Meeting.Cancelled } && room.Plan.Items.Any()
-        ? PacketEndpoints.AddressOf(room.View.Meeting, false)
-        : null;
-
-    /// <summary>For the chair the floor comes first, unless she is entering a sheet.</summary>
-    private bool IsPaperLast => room is { HasConsole: true, Session.Vote: null or { TakenOnPaper: null } };
-
-    private object? Stage => room is { Session: { } now }
-        ? (room.View.Meeting, now.Phase, now.Item, now.Vote?.Vote, room.Mine?.Attendance, room.IsRecused)
-        : null;
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
@@ -70,14 +37,14 @@ public sealed partial class MeetingPage : LiveComponent
     protected override async Task Follow()
     {
         var id = new MeetingId(Id);
-        if (!id.IsAcceptable)
-        {
-            (watch, looked) = (null, true);
+        if (model?.Meeting != id)
+            (model, watch, roster, meetings, elections, notes) = (new(id, Send, StateHasChanged), null, null, null, null, null);
+        isMissing = !id.IsAcceptable;
+        if (isMissing)
             return;
-        }
 
         watch = await Watch(id, present: true);
-        looked = true;
+        Update();
         var wantsAll = new Uri(Navigation.Uri).Query.Contains("view=full", StringComparison.Ordinal);
         if (watch is { View: { } view, Viewer: { } viewer } && MeetingSight.OnlyWatches(viewer, view) && !wantsAll)
             Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
@@ -86,7 +53,7 @@ public sealed partial class MeetingPage : LiveComponent
             var past = shown.State is Meeting.Adjourned ? shown : null;
             roster = await WatchIndex($"groups/{plan.Group}", past is null ? "roster" : $"roster of {id}",
                 cancel => ReadNames(plan.Group, past, cancel), (_, found) => found);
-            notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, StateHasChanged);
+            notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
         }
 
         if (watch is { View.Plan.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))
@@ -94,88 +61,43 @@ public sealed partial class MeetingPage : LiveComponent
             meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), (_, found) => found);
             elections = await WatchIndex(ElectionQueries.TopicOfAll, "unfinished", Elections.Unfinished, (_, found) => found);
         }
+
+        Update();
+
+        // What one has done shows at once, however rarely the pages of a full hall are told.
+        async Task<Outcome> Send(CommandId commandId, MeetingCommand command)
+        {
+            var outcome = await Execute(id, commandId, command);
+            ShowChange();
+            return outcome;
+        }
     }
 
-    protected override bool ShouldRender()
+    protected override void ShowChange()
     {
-        var (before, others) = (Shown, passing);
-        Look();
-        var onlyGuestsCameOrWent = passing != others && Shown == before && !isTelling;
-        return !onlyGuestsCameOrWent;
+        if (Update())
+            StateHasChanged();
     }
 
-    private (object Setting, long Version, object? Connected) Shown => (setting, version, room?.Connected);
-
-    /// <summary>What one has done shows at once, however rarely the pages of a full hall are told.</summary>
-    private async Task<Outcome> Send(MeetingId meeting, CommandId id, MeetingCommand command)
-    {
-        var outcome = await Execute(meeting, id, command);
-        StateHasChanged();
-        return outcome;
-    }
-
-    private void SetCallsRoll(bool isOn)
-    {
-        callsRoll = isOn;
-        StateHasChanged();
-    }
-
-    private void Say(string sentence)
-    {
-        Look();
-        (said, isTelling) = ((sentence, Stage), true);
-        StateHasChanged();
-    }
-
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (!isTelling)
-            return;
-        isTelling = false;
-        if (room is { IsSitting: true })
-            await told.FocusAsync();
-    }
-
-    /// <summary>Takes one moment of what is watched: all parts of the page show that one.</summary>
-    private void Look()
+    /// <summary>Passes what is watched to the model. False if the page would look the same.</summary>
+    private bool Update()
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
-            (room, setting) = (null, new());
-            return;
+            isMissing = watch is { View: not null } or { State: LiveState.Live } || (watch is not null && model!.Room is not null);
+            return true;
         }
 
-        // Whom the clerk entered something for last is not whom the next vote is for.
-        if (view.Session is { Votes.LastVote: var vote } && vote != lastVote)
-            (lastVote, actsFor) = (vote, "");
-        // Each meeting counts its motions from 1.
-        if (room?.View.Meeting != view.Meeting)
-            (needs, spoken) = (new(StateHasChanged), null);
-        if (passing != watch.Passing)
-            isHere = watch.Passing.Contains(new(Me, Passing.Here));
-        (passing, version) = (watch.Passing, watch.Version);
-        var now = (view.Meeting, view.LastPublic, view.Hidden.Length, viewer, watch.State, isHere,
-            roster?.Result, meetings?.Result, elections?.Result, actsFor, notes?.ByItem, callsRoll);
-        if (!now.Equals(setting))
-            setting = now;
-        var connected = view.Session is { } session ? SharedRoll.Connected(session.Roll, passing) : FrozenSet<string>.Empty;
-        room = new Room(view, Me, viewer.Standing, Clock.GetUtcNow(), roster?.Result?.ByMember ?? SeatNames.None, connected,
-            (id, command) => Send(view.Meeting, id, command))
+        var sources = new MeetingSources(viewer, watch.State, watch.Passing.Contains(new(Me, Passing.Here)))
         {
-            Divisions = roster?.Result?.Divisions ?? SeatNames.None,
-            Order = roster?.Result?.Order ?? FrozenDictionary<string, int>.Empty,
-            GroupMeetings = meetings?.Result?.Rows ?? [],
-            OpenElections = [.. (elections?.Result?.Rows ?? []).Where(row => row.Meeting == Id).Select(row => row.Title)],
-            Officers = roster?.Result?.Officers ?? [],
+            Roster = roster?.Result,
+            Meetings = meetings?.Result,
+            Elections = elections?.Result,
             Notes = notes,
-            CallsRoll = callsRoll,
-            SetCallsRoll = SetCallsRoll,
-            Needs = needs,
-            Say = Say,
-            ActsFor = actsFor.Length > 0 ? new MemberId(actsFor) : null,
+            NotesByItem = notes?.ByItem,
         };
-        spoken = Spoken.After(spoken, room);
-        if (said.At is not null && !said.At.Equals(Stage))
-            said = default;
+        var wasMissing = isMissing;
+        isMissing = false;
+        return model!.Show(view, sources, watch.Passing, Clock.GetUtcNow()) || wasMissing;
     }
 }

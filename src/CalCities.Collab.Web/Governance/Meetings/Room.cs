@@ -21,8 +21,8 @@ public sealed record Room(
     /// <summary>The titles of this meeting's elections that aren't finished, for whoever runs it.</summary>
     public System.Collections.Immutable.ImmutableArray<string> OpenElections { get; init; } = [];
 
-    /// <summary>What was said on this page that motions need, wherever a vote is opened on it.</summary>
-    public MotionNeeds Needs { get; init; } = new();
+    /// <summary>Carries out what is pressed on this page.</summary>
+    public ActionRunner Actions { get; init; } = new();
 
     /// <summary>Known only inside <see cref="WithDebates"/>.</summary>
     public AgendaDebates Debates { get; init; } = AgendaDebates.None;
@@ -47,26 +47,14 @@ public sealed record Room(
     /// <summary>More seats than any committee has: so many pages are open that long lists are sent only to who asks for them.</summary>
     public bool IsHall => Session?.Roll.Seats.Count > 150;
 
-    /// <summary>Says what was done where the card with its button is gone, and takes the keyboard there.</summary>
-    public Action<string> Say { get; init; } = _ => { };
-
-    /// <summary>The member for whom the clerk enters what they say; null: everyone acts for themselves.</summary>
-    public MemberId? ActsFor { get; init; }
-
-    /// <summary>The seat that this person sits in now, or enters for.</summary>
-    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Roll.SeatOf(Me)
-        : ActsForAnySeat && Session?.Roll.Find(spoken) is { IsOccupied: true } seat ? seat : null;
-
-    /// <summary>"You are", or "Mayor, Davis is" while the clerk enters for them.</summary>
-    public string YouAre => ActsFor is not null && Mine is { } seat ? $"{NameOf(seat)} is" : "You are";
+    /// <summary>The seat that this person sits in now.</summary>
+    public MeetingSeat? Mine => Session?.Roll.SeatOf(Me);
 
     /// <summary>The open roll call waits for this person's own ballot.</summary>
-    public bool OwesBallot => ActsFor is null && !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote } && Mine is { Attendance: Attendance.Present } seat
+    public bool OwesBallot => !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote }
+        && Mine is { Attendance: Attendance.Present } seat
         && !Session.IsVotePaused && !vote.Successors.ContainsKey(seat.Holder)
         && View.BallotOf(vote.Vote, seat.Holder) is null && !Teller.OnlyBreaksTies(Session, vote, seat);
-
-    /// <summary>Who acts on this page: this person, or the member for whom the clerk enters.</summary>
-    public MemberId Acting => ActsFor is null ? Me : Mine?.Occupant ?? Me;
 
     /// <summary>The seat that this person holds or may take as its alternate, where they don't sit.</summary>
     public MeetingSeat? Offered => Mine is not null || !IsSitting ? null
@@ -90,16 +78,11 @@ public sealed record Room(
     /// <summary>Takes the chair's steps: whoever presides, and the clerk for them.</summary>
     public bool Operates => Presides || (IsClerk && Session?.Roll.Presiding is not null);
 
-    /// <summary>The chair has asked for the clerk's grid, to enter votes that are called out.</summary>
-    public bool CallsRoll { get; init; }
-
-    /// <summary>The open roll call, if this viewer enters it: the clerk, or a chair who asks to, or enters a sheet.</summary>
+    /// <summary>The open roll call, if this viewer can enter what members answer aloud or marked on a sheet.</summary>
     public BallotBox? RollCallToEnter => Session?.Vote is { Method: Voting.VoteMethod.RollCall } vote
-        && (IsClerk || (CallsRoll && Presides) || (vote.TakenOnPaper is not null && KeepsRoll))
+        && (Enters || (vote.TakenOnPaper is not null && KeepsRoll))
             ? vote
             : null;
-
-    public Action<bool> SetCallsRoll { get; init; } = _ => { };
 
     /// <summary>Null on a page that has none.</summary>
     public PrivateNotes? Notes { get; init; }
@@ -111,8 +94,8 @@ public sealed record Room(
     public bool RunsMeeting =>
         View.State is not Meeting.Cancelled && (IsClerk || Presides || (MayPreside && Session is null or { Phase: Phase.RollOpen }));
 
-    /// <summary>The page is laid out as a console.</summary>
-    public bool HasConsole => IsSitting && RunsMeeting;
+    /// <summary>This person sees the stage, and not a member's page.</summary>
+    public bool HasStage => IsSitting && (RunsMeeting || RollCallToEnter is not null);
 
     /// <summary>The last vote's result, until its item is finished. One that itself ended the item stays until other business.</summary>
     public VoteDone? CurrentResult => Session is { Results: [.., var last] } session
@@ -127,7 +110,7 @@ public sealed record Room(
     /// <inheritdoc cref="MeetingRights.MayActForAnySeat" />
     public bool ActsForAnySeat => MeetingRights.MayActForAnySeat(Standing, Plan.Group);
 
-    /// <summary>A chair who presides over a vote opens the grid only if she needs it. A secretary who is recused takes no steps.</summary>
+    /// <summary>A chair who presides over a vote is not led through its roll. A secretary who is recused takes no steps.</summary>
     private bool SetsClerkingAside => IsSitting && (Presides ? Session!.Vote is not null : IsRecused);
 
     public AgendaItem? Item => Session?.Item is { } item ? Plan.Find(item) : null;
@@ -162,6 +145,10 @@ public sealed record Room(
 
     public string NameOf(MemberId seat) => Session?.Roll.FindEver(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
 
+    /// <summary>The names by which a search finds a seat: of whoever sits in it, its holder and its alternates.</summary>
+    public IEnumerable<string> PeopleOf(MeetingSeat seat) =>
+        seat.Seat.Alternates.Add(seat.Holder).Select(member => Names.GetValueOrDefault(member.Value, "")).Prepend(NameOf(seat));
+
     /// <summary>Someone who sits here, by who they are.</summary>
     public string NameOfMember(MemberId member) => View.Attendance.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);
 
@@ -177,5 +164,5 @@ public sealed record Room(
         sending.Send(command with { On = command.On ?? Scene.For(command, Session) }, Execute, done);
 
     /// <summary>Chair and clerk enter what others move, and say who.</summary>
-    public bool Enters => (Presides || IsClerk) && ActsFor is null;
+    public bool Enters => Presides || IsClerk;
 }

@@ -37,7 +37,7 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
     {
         "" => "",
         { Length: <= MaxMotionLength } words when motion.Kind != MotionKind.Amend => $": “{words}”",
-        _ => ". Read it under On the floor",
+        _ => ". Read it under the item",
     };
 
     private static Spoken OfVote(Spoken? before, Room room)
@@ -48,7 +48,7 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         var result = (last?.Vote.Vote ?? 0, last?.Voided is not null);
         // What was decided before the page was opened is no news.
         before ??= Nothing with { Result = result };
-        if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true })
+        if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true, Rules.IsInformal: false })
         {
             var called = MeetingWords.Calendar(room.Plan.CalendarUp(session)) ?? room.Subject;
             var question = $"{called} is called. If you have a conflict of interest, say so now.";

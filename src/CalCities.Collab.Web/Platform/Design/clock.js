@@ -2,6 +2,9 @@
 // seconds and at the end, not each second, and ends nothing by itself.
 const marks = [[60, 'one minute left.'], [10, 'ten seconds left.']];
 
+// How far the server's clock is ahead of this one. A part that many pages share may carry an old time, so the latest one counts.
+let serverLead = -Infinity;
+
 class CountDown extends HTMLElement {
     static observedAttributes = ['until', 'now'];
 
@@ -29,7 +32,8 @@ class CountDown extends HTMLElement {
     /** Drawn anew it only takes the server's time again; another end has marks of its own. */
     set() {
         const until = this.getAttribute('until');
-        this.ends = Date.now() + Date.parse(until) - Date.parse(this.getAttribute('now'));
+        serverLead = Math.max(serverLead, Date.parse(this.getAttribute('now')) - Date.now());
+        this.ends = Date.parse(until) - serverLead;
         if (until !== this.until) {
             const left = (this.ends - Date.now()) / 1000;
             [this.until, this.ahead] = [until, [...marks, [0, `${this.getAttribute('end')}.`]].filter(([at]) => at < left)];

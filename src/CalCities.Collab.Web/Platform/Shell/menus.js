@@ -5,6 +5,9 @@
 const media = { dark: 'all', light: 'not all', system: '(prefers-color-scheme: dark)' };
 const root = document.documentElement;
 
+/** When MudBlazor's dark palette applies. */
+export const darkMedia = () => media[root.dataset.theme ?? 'system'];
+
 function showChosenTheme() {
     for (const radio of document.querySelectorAll('input[name="theme"]')) {
         if (radio instanceof HTMLInputElement) radio.checked = radio.value === (root.dataset.theme ?? 'system');
@@ -56,7 +59,7 @@ document.addEventListener('change', ({ target: choice }) => {
     if (!(choice instanceof HTMLInputElement) || choice.name !== 'theme' || !(choice.value in media)) return;
     if (choice.value === 'system') delete root.dataset.theme;
     else root.dataset.theme = choice.value;
-    document.querySelector('style[data-palette="dark"]')?.setAttribute('media', media[choice.value]);
+    document.querySelector('style[data-palette="dark"]')?.setAttribute('media', darkMedia());
     const lives = choice.value === 'system' ? 0 : 31536000;
     // biome-ignore lint/suspicious/noDocumentCookie: Safari has no cookieStore before version 18.4.
     document.cookie = `theme=${choice.value}; path=/; max-age=${lives}; samesite=lax${location.protocol === 'https:' ? '; secure' : ''}`;

@@ -150,10 +150,15 @@ function guardFocus() {
     focus(element, preventScroll || hasScrolled);
     focusAtPress = document.activeElement;
   };
+  guardDialogs();
+}
+
+function guardDialogs() {
   const mud = window.mudElementRef, restore = mud?.restoreFocus;
   if (!mud) return;
   mud.restoreFocus = closed => { if (document.activeElement.closest('.mud-dialog') || !hasMovedOn()) restore.call(mud, closed); };
 }
+addEventListener('mudblazor', guardDialogs);
 
 // A field tells of its change as the mouse goes down elsewhere, and the hub's answer could move that control before the mouse is let go.
 // So the change waits for the end of the press, which comes before its click.

@@ -63,6 +63,7 @@ public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClas
         await SignIn(vice);
         var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
         await Shows(room, $".agenda a[href^='/threads/{Trees}']", "Read the debate in Environmental Quality");
+        await Press(room, "Move");
         await Press(room, "Move the proposed motion: Support if amended: the state pays");
         await Act(chair, June, new MeetingCommand.SecondMotion(1, chair));
         Assert.Empty(outcome.FindAll("section"));

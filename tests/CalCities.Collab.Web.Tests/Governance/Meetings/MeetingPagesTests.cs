@@ -102,22 +102,6 @@ public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
     }
 
     [Fact]
-    public async Task Whom_the_clerk_entered_for_last_is_not_chosen_any_more_when_the_next_vote_opens()
-    {
-        var june = await Debated();
-        await SignIn(clerk);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
-        await page.WaitForAssertionAsync(() => Assert.NotNull(page.Find("#acts-for")), Patience);
-        await page.ChooseSeat("acts-for", "Arcata");
-        await Shows(page, "section[aria-label='Enter for a member'] p b", "Mayor, Arcata");
-
-        await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-
-        await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll(".vote.due")), Patience);
-        Assert.Empty(page.FindAll("section[aria-label='Enter for a member'] p b"));
-    }
-
-    [Fact]
     public async Task An_item_that_someone_else_has_changed_meanwhile_is_not_written_over_and_what_was_typed_stays()
     {
         var june = new MeetingId(Own["june"]);
@@ -135,19 +119,6 @@ public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
 
         Assert.StartsWith("Someone has changed this item since you opened the form", page.Find("li.item [role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal("Solid waste and fees", page.Find("#item-1-title").GetAttribute("value"));
-    }
-
-    [Fact]
-    public async Task What_a_motion_needs_is_said_once_for_the_roll_call_and_for_the_vote_from_paper()
-    {
-        await Debated();
-        await SignIn(chair);
-        var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
-        await page.WaitForAssertionAsync(() => Assert.Equal("-1", page.Find("#paper-needs").GetAttribute("value")), Patience);
-
-        await page.InvokeAsync(() => page.Find("#needs").ChangeAsync(new ChangeEventArgs { Value = "0" }));
-
-        await page.WaitForAssertionAsync(() => Assert.Equal("0", page.Find("#paper-needs").GetAttribute("value")), Patience);
     }
 
     [Fact]
@@ -231,6 +202,8 @@ public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
         var june = await Present();
         await SignIn(clerk);
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
+        await Choose("Other actions");
+        await Choose("Change the agenda");
         await Shows(page, "#keeping", "Prepare the meeting");
         await page.InvokeAsync(() => page.Find("#item-title").Change("Fees"));
 
@@ -238,6 +211,12 @@ public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
 
         await Shows(page, "#keeping", "Change the agenda");
         Assert.Equal("Fees", page.Find("#item-title").GetAttribute("value"));
+
+        async Task Choose(string name)
+        {
+            await page.WaitForStateAsync(() => page.FindAll("button").Any(button => Words(button) == name), Patience);
+            await page.InvokeAsync(() => page.FindAll("button").Single(button => Words(button) == name).ClickAsync(new()));
+        }
     }
 
     /// <summary>A meeting of the two members, with a motion moved and seconded.</summary>

@@ -11,6 +11,7 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 /// <summary>The chair's bar: what she says, her next step, and what else fits.</summary>
 public sealed partial class RoomTests
 {
+    private const string Conflicts = "Does any member have a conflict of interest in any item today? If so, say so, and step out for it.";
     private const string OtherWays = "Show of hands, Ask for unanimous consent";
 
     private static MeetingCommand.MakeMotion ToWrite => new(Ana.Member, MotionKind.Main, new(null, "", "to write"));
@@ -42,16 +43,16 @@ public sealed partial class RoomTests
             " → I am in the room (I am joining remotely)",
             "We have a quorum, and the meeting will come to order. → Call to order",
             "We now take up item 1: Solid waste. → Next: 1. Solid waste",
-            "Does any member have a conflict of interest in this item? → Continue to the report",
+            $"{Conflicts} → Continue to the report (A member has a conflict)",
             "We will hear the report, and then take questions from members. → Open public comment (Finish the item)",
-            "Does any member of the public wish to comment? → Close public comment",
-            "Is there a motion? →  (Finish the item)",
-            "Is there a second to the motion? → ",
+            "Does any member of the public wish to comment? → Close public comment (Add a speaker)",
+            "Is there a motion to approve Solid waste as presented? →  (No motion: finish the item)",
+            "Is there a second to the motion? →  (No second)",
             $"Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
             "The question is on the motion: “to write”. Please vote yes, no or abstain. → Close the vote",
             "Does anyone wish to change their vote? → Close the vote",
             "The motion is adopted, 2 to 1. That completes this item, unless there is another motion. → Finish the item",
-            "That completes our agenda. Without objection, we will adjourn. → Adjourn …",
+            "That completes our agenda. Without objection, we will adjourn. → Adjourn",
         ], steps);
         Assert.Equal("/meetings/june/record", Bar(meeting).Find("a.primary").GetAttribute("href"));
 
@@ -64,7 +65,7 @@ public sealed partial class RoomTests
             for (var press = 0; press < times; press++)
             {
                 Note();
-                meeting = Do(meeting, Chair, ChairScript.For(RoomOf(meeting, Chair))!.Next!.Command);
+                meeting = Do(meeting, Chair, ChairScript.For(RoomOf(meeting, Chair))!.Next!.Command!);
             }
         }
     }
@@ -77,23 +78,27 @@ public sealed partial class RoomTests
         var consent = Do(heard, Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
         (FakeMeeting Meeting, string Step)[] cases =
         [
-            (Without(Do(Opened, Chair, new UndoCallToOrder())), "Please check in on your device or with the clerk. →  (Call to order)"),
+            (Without(Do(Opened, Chair, new UndoCallToOrder())),
+                "Please answer as I call your name, or check in on your phone. →  (Check in several, Call to order)"),
             (Do(Opened, Chair, new StepOut(Chair.Member)), " → I am back"),
             (Do(Opened, Chair, new Recess()), "The meeting will come back to order. → Resume"),
-            (Without(heard), "We don’t have a quorum, so we can take no action. → Recess (Adjourn …)"),
+            (Without(heard), "We don’t have a quorum, so we can take no action. → Recess (Adjourn)"),
             (Up(ItemKind.Informational, "Welcome"),
                 "This item needs no vote. Are there any questions? → Finish the item (Open public comment)"),
-            (Up(ItemKind.PublicComment, "Comment"), "This is the time for public comment. Does anyone wish to speak? → Finish the item"),
+            (Up(ItemKind.PublicComment, "Comment"),
+                "This is the time for public comment. Does anyone wish to speak? → Finish the item (Add a speaker)"),
             (Do(Up(ItemKind.Consent, "Routine"), Chair, new OpenStage(Stage.Motion)),
-                "Is there a motion to adopt the consent calendar? →  (Open public comment, Finish the item)"),
+                "Is there a motion to adopt the consent calendar? →  (Open public comment, No motion: finish the item)"),
             (Do(election, Chair, new OpenNominations()), "Nominations are open. Are there any further nominations? → Close nominations"),
-            (election, "Is there a motion? →  (Open public comment, Finish the item)"),
+            (election, "We will now hold the election. → Elect an officer (Finish the item)"),
             (Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)),
                 "Mayor, Arcata, you have 3 minutes. → Next speaker: Mayor, Arcata (Open the roll call)"),
-            (Do(Called, Ana, new AskToSpeak(Ana.Member, Side.For)), "Does any member have a conflict of interest in this item? "
-                + "→ Continue to the report (Next speaker: Mayor, Arcata)"),
+            (Do(Called, Ana, new AskToSpeak(Ana.Member, Side.For)),
+                $"{Conflicts} → Continue to the report (Next speaker: Mayor, Arcata, A member has a conflict)"),
+            (Do(Do(Called, Chair, new FinishItem()), Chair, new CallItem(1)),
+                "We will hear the report, and then take questions from members. → Open public comment (Finish the item)"),
             (Do(heard, Ana, new RaisePoint(Ana.Member, "We can't hear")),
-                "A point of order has been raised. The chair will rule on it. → "),
+                "A point of order has been raised. The chair will rule on it. →  (Well taken, Not well taken)"),
             (Do(Called, Chair, new Recuse(Chair.Member, 1, "Owns a landfill")),
                 "I am recused from this item, and ask the vice chair to preside. →  (Finish the item)"),
             (Do(Do(Called, Ana, new Recuse(Ana.Member, 1, "Owns a landfill")), Ben, new Recuse(Ben.Member, 1, "Hauls waste")),
@@ -101,11 +106,11 @@ public sealed partial class RoomTests
             (Closed(Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)), Choice.Abstain, Choice.Yes, Choice.No),
                 "The motion fails on a tie, 1 to 1, with 1 abstention. That completes this item, unless there is another motion. "
                 + "→ Finish the item (Next speaker: Mayor, Arcata)"),
-            (consent, "Is there any objection to adopting the motion? → Close the vote"),
+            (consent, "Is there any objection to adopting the motion? → Close the vote (A member objects)"),
             (Do(consent, Ben, new AskMoreTime(1, Ben.Member)),
-                "Is there any objection to adopting the motion? → Resume the time for objections"),
+                "Is there any objection to adopting the motion? → Resume the time for objections (A member objects)"),
             (Without(Do(heard, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall))),
-                "We have lost our quorum, so the vote is paused. → "),
+                "We have lost our quorum, so the vote is paused. →  (Void the vote and recess, Void the vote and adjourn)"),
         ];
 
         Assert.All(cases, one => Assert.Equal(one.Step, StepOf(one.Meeting)));
@@ -180,15 +185,6 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public void What_the_bar_does_not_offer_is_in_the_chairs_card_and_nothing_is_in_both()
-    {
-        var welcome = Up(ItemKind.Informational, "Welcome");
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(welcome, Chair)));
-
-        Assert.Equal(["Recess", "Adjourn …"], card.FindAll(".chair-offers button").Select(Words));
-    }
-
-    [Fact]
     public void A_result_is_shown_until_its_item_is_finished()
     {
         var closed = Closed(Debated(TallyPolicy.Live), Choice.Yes, Choice.Yes, Choice.Yes);
@@ -205,29 +201,21 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Refused(isMovedOn ? MeetingRefusals.MovedOn("The item has changed") : MeetingRefusals.NotNow));
         var bar = Bar(Opened);
+        Show(RoomOf(Opened, Chair));
         await bar.Find(".primary").ClickAsync(new());
-        bar.Render(p => p.Add(c => c.Room, RoomOf(Opened, Chair)));
+        Show(RoomOf(Opened, Chair));
         Assert.Single(bar.FindAll("[role=alert]"));
 
-        bar.Render(p => p.Add(c => c.Room, RoomOf(Called, Chair)));
+        Show(RoomOf(Called, Chair));
         Assert.Equal(left, bar.FindAll("[role=alert]").Count);
-        bar.Render(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Chair)));
+        Show(RoomOf(Debated(TallyPolicy.Live), Chair));
         Assert.Empty(bar.FindAll("[role=alert]"));
-    }
 
-    [Fact]
-    public async Task The_chair_recognizes_a_raised_hand_in_one_press_and_nobody_else_is_offered_it()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        IRenderedComponent<RecognizeButton> Hand(FakeMeeting meeting, Actor.Person viewer) => Render<RecognizeButton>(p => p
-            .Add(c => c.Room, RoomOf(meeting, viewer)).Add(c => c.Seat, View(meeting).Session!.Roll.Find(Ana.Member)!)
-            .Add(c => c.Sending, new()));
-
-        await Button(Hand(Called, Chair), "Recognize Mayor, Arcata").ClickAsync(new());
-
-        Assert.Equal([new RecognizeMember(Ana.Member)], sent.Select(one => one.Command));
-        Assert.All([Hand(Called, Ben), Hand(VoteOpen(TallyPolicy.Live), Chair)],
-            hand => Assert.Empty(hand.FindAll("button")));
+        void Show(Room room)
+        {
+            actions.Follow(room);
+            bar.Render(p => p.Add(c => c.Room, room));
+        }
     }
 
     /// <summary>After a first roll call, with the choices of the chair, Ana and Ben.</summary>
@@ -250,7 +238,7 @@ public sealed partial class RoomTests
     private string StepOf(FakeMeeting meeting)
     {
         var step = ChairScript.For(RoomOf(meeting, Chair))!;
-        var others = step.Others.Select(offer => offer.Label);
-        return $"{step.Say} → {step.Next?.Label}{(step.Others.IsEmpty ? "" : $" ({string.Join(", ", others)})")}";
+        var others = step.Others.Select(action => action.Name);
+        return $"{step.Say} → {step.Next?.Name}{(step.Others.IsEmpty ? "" : $" ({string.Join(", ", others)})")}";
     }
 }

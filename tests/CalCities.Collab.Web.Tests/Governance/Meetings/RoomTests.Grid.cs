@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The clerk's grid, the check-in list and corrections. The cursor and the keys are tested in a browser.</summary>
+/// <summary>The roll call on the stage, and corrections. The cursor and the keys are tested in a browser.</summary>
 public sealed partial class RoomTests
 {
     [Fact]
@@ -31,8 +31,8 @@ public sealed partial class RoomTests
             ], sent);
         var later = Do(Do(Do(open, Clerk, sent[0].Command), Ana, Votes(Ana, Choice.Yes)), Ben, new MeetingCommand.StepOut(Ben.Member));
         grid.Render(p => p.Add(c => c.Room, RoomOf(later, Clerk) with { Order = order }));
-        Assert.Equal(["Davis Mayor second call", "Biggs Mayor stepped out", "Arcata Mayor own device Yes"], RowsOf(grid));
-        Assert.Empty(Grid(RoomOf(open, Chair)).FindAll("button"));
+        Assert.Equal(["Davis Mayor second call", "Biggs Mayor stepped out", "Arcata Mayor Yes, phone"], RowsOf(grid));
+        Assert.Empty(Grid(RoomOf(open, Ana)).FindAll("button"));
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public sealed partial class RoomTests
 
         await Enter(grid, new RollEntry("a", 1, 1, "ana", CalledAnswer.Yes));
 
-        Assert.Equal("Arcata Mayor Yes not recorded No", RowsOf(grid)[0]);
+        Assert.Equal("Arcata Mayor No, Yes not recorded", RowsOf(grid)[0]);
         grid.Render(p => p.Add(c => c.Room, RoomOf(Do(voted, Chair, new MeetingCommand.VoidVote(1, "Again")), Clerk)));
         Assert.Equal($"Not recorded in vote 1: Yes for Mayor, Arcata. {EntryRefusals.VotedOnDevice.Sentence}",
             Words(grid.Find(".missed p")));
@@ -84,47 +84,7 @@ public sealed partial class RoomTests
         await Enter(grid, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
         grid.Render(p => p.Add(c => c.Room, RoomOf(Do(Do(open, Clerk, sent[0].Command), Ana, answers[0]), Clerk)));
 
-        Assert.Equal(["Arcata Mayor accounted for", "Biggs Mayor your entry No", "Davis Mayor"], RowsOf(grid));
-        Assert.Equal("1 to call", Words(grid.Find(".counts")));
-    }
-
-    [Fact]
-    public async Task A_member_is_found_and_checked_in_with_one_press_which_moves_no_row_and_can_be_undone()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var absent = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Clerk, new MeetingCommand.Leave(Ana.Member) { WasMistaken = true });
-        var names = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Mayor, Arcata" };
-        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(absent, Clerk) with { Names = names }));
-        string[] Names() => [.. roll.FindAll(".whose").Select(Words)];
-        var before = Names();
-
-        await roll.Find("input").InputAsync(new() { Value = "arc" });
-        Assert.Equal(["Mayor, Arcata"], Names());
-        await Button(roll, "Check in Mayor, Arcata").ClickAsync(new());
-        roll.Render(p => p.Add(c => c.Room, RoomOf(Do(absent, Clerk, sent[0].Command), Clerk)));
-        await roll.Find("input").InputAsync(new() { Value = "" });
-        Assert.Equal(before, Names());
-        await Button(roll, "Undo the check-in of Mayor, Arcata").ClickAsync(new());
-
-        Assert.Equal(
-            [new MeetingCommand.CheckIn(Ana.Member, Ana.Member, false), new MeetingCommand.Leave(Ana.Member) { WasMistaken = true }],
-            sent.Select(one => one.Command));
-    }
-
-    [Fact]
-    public async Task The_chair_marks_one_member_as_not_voting_on_the_roll_and_only_at_the_second_call()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var open = Do(Do(VoteOpen(TallyPolicy.AfterClose), Chair, Votes(Chair, Choice.Yes)), Ben, Votes(Ben, Choice.Yes));
-        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(open, Chair)));
-        Assert.DoesNotContain("Not voting", roll.Markup, StringComparison.Ordinal);
-
-        await Button(roll, "No answer").ClickAsync(new());
-        roll.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, sent[0].Command), Chair)));
-        await Button(roll, "Not voting").ClickAsync(new());
-
-        Assert.Equal([new MeetingCommand.CallAgain(1, Ana.Member), new MeetingCommand.MarkSilent(1, Ana.Member, Silence.NotVoting)],
-            sent.Select(one => one.Command));
+        Assert.Equal(["Arcata Mayor accounted for", "Biggs Mayor No, your entry", "Davis Mayor"], RowsOf(grid));
     }
 
     [Fact]
@@ -150,8 +110,8 @@ public sealed partial class RoomTests
 
     private static string[] RowsOf(IRenderedComponent<CallingRoll> grid) =>
     [
-        .. from row in grid.FindAll("li")
-           select string.Join(' ', row.QuerySelectorAll("b, small > *, [aria-pressed=true]").Select(Words)).Trim(),
+        .. from row in grid.FindAll("[data-seat]")
+           select string.Join(' ', row.QuerySelectorAll("b, small > *").Select(Words)).Trim(),
     ];
 
     private IRenderedComponent<CallingRoll> Grid(Room room)

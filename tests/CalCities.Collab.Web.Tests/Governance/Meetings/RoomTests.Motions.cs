@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using AngleSharp.Dom;
 using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -12,7 +11,7 @@ namespace CalCities.Collab.Meetings;
 
 using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
 
-/// <summary>Picking people, amending by editing the words, and the voice vote.</summary>
+/// <summary>Finding members, writing motions and amendments, and the voice vote.</summary>
 public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
 {
     public RoomTests(EmptyDatabase empty)
@@ -23,95 +22,113 @@ public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
 
     private static readonly string[] PickedCities = ["Davis", "Fremont", "Fresno", "Malibu", "San José", "San Juan Bautista", "Yreka"];
 
-    [Fact]
-    public async Task A_spoken_motion_takes_a_press_on_each_of_the_last_two_speakers_and_one_on_its_words()
+    [Theory]
+    [InlineData("", "Mayor, San José; Mayor, Yreka; Mayor, Davis", null)]
+    [InlineData("fres", "Mayor, Fresno", "Mayor, Fresno")]
+    [InlineData("san jose", "Mayor, San José", "Mayor, San José")]
+    [InlineData("fre", "Mayor, Fremont; Mayor, Fresno", null)]
+    [InlineData("lodi", "", null)]
+    public void Typing_finds_members_the_last_speakers_first_and_takes_only_a_single_match(string typed, string offered, string? taken)
     {
-        answer.SetResult(new Outcome.Recorded(20, 20));
         var (meeting, people) = Hall(PickedCities);
-        var spoken = Speaks(Speaks(Speaks(meeting, people[0], people[4]), people[0], people[6]), people[0], people[4]);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(spoken, people[0])));
-        Assert.Equal(["Mayor, San José", "Mayor, Yreka", "Mayor, Davis"], NamesBeside(floor.Find("#mover")).Select(Words));
+        var session = View(Speaks(Speaks(meeting, people[0], people[6]), people[0], people[4])).Session!;
 
-        await NamesBeside(floor.Find("#mover"))[0].ClickAsync(new());
-        await NamesBeside(floor.Find("#second"))[1].ClickAsync(new());
-        await Button(floor, "Approve it as presented").ClickAsync(new());
-
-        var motion = new MeetingCommand.MakeMotion(people[4].Member, MotionKind.Main, new(null, "", "Approve it as presented"));
-        Assert.Equal(motion with { SecondedBy = people[6].Member }, Assert.Single(sent).Command);
-    }
-
-    [Fact]
-    public async Task The_clerk_enters_a_spoken_motion_by_typing_two_cities()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
-
-        await floor.ChooseSeat("mover", "Arcata");
-        await floor.ChooseSeat("second", "Biggs");
-        await Button(floor, "Approve it as presented").ClickAsync(new());
-
-        var motion = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "Approve it as presented"));
-        Assert.Equal(motion with { SecondedBy = Ben.Member }, Assert.Single(sent).Command);
+        Assert.Equal(offered, string.Join("; ", SeatSearch.Offered(session, typed).Take(3).Select(seat => seat.Called)));
+        Assert.Equal(taken, SeatSearch.Single(session, typed)?.Called);
     }
 
     [Theory]
-    [InlineData("fres", "Mayor, Fresno", "Mayor, Fresno is chosen.")]
-    [InlineData("san jose", "Mayor, San José", "Mayor, San José is chosen.")]
-    [InlineData("fre", "Mayor, Fremont; Mayor, Fresno", "2 members match. Keep typing, or press Tab to go through them.")]
-    [InlineData("ma", "Mayor, Malibu; Mayor, Davis; 5 more", "7 members match. Keep typing, or press Tab to go through them.")]
-    [InlineData("lodi", "", "No participant matches that.")]
-    public async Task Typing_finds_a_member_and_Enter_takes_only_a_single_match(string typed, string shown, string status)
+    [InlineData("", "Exempt cities under 10,000", "Raise dues by 10 percent, up to $10,000. Exempt cities under 10,000")]
+    [InlineData("", "starting in July", "Raise dues by 10 percent, up to $10,000 starting in July")]
+    [InlineData("10", "5", "Raise dues by 5 percent, up to $10,000.")]
+    [InlineData(", UP to  $10,000", "", "Raise dues by 10 percent.")]
+    [InlineData("fees", "", SpokenAmendment.NotFound)]
+    [InlineData("due", "fee", SpokenAmendment.NotFound)]
+    public void An_amendment_adds_or_strikes_words_and_keeps_the_rest(string struck, string added, string result)
     {
-        var (meeting, people) = Hall(PickedCities);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(meeting, people[0])));
+        MotionWords dues = new(null, "", "Raise dues by 10 percent, up to $10,000.");
+        var spoken = new SpokenAmendment { By = struck.Length > 0 ? AmendBy.Striking : AmendBy.Adding, Struck = struck, Added = added };
 
-        await floor.ChooseSeat("mover", typed);
-
-        Assert.Equal(shown, string.Join("; ", NamesBeside(floor.Find("#mover")).Select(Words)));
-        Assert.Equal(status, floor.Find("#mover-found").TextContent);
+        Assert.Equal(result, spoken.Fault(dues) ?? spoken.Apply(dues).Text);
     }
 
     [Fact]
-    public async Task Typing_again_drops_the_member_who_was_chosen_so_that_nobody_else_is_recorded_as_the_mover()
+    public void Words_that_stand_twice_are_not_guessed_at_and_a_condition_is_amended_like_any_text()
     {
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair)));
-        await floor.ChooseSeat("mover", "Arcata");
-        await floor.Find("#mover").InputAsync(new() { Value = "Biggs" });
+        MotionWords words = new(Position.SupportIfAmended, "to pay cities", "");
 
-        await Button(floor, "Approve it as presented").ClickAsync(new());
-
-        Assert.Empty(sent);
-        Assert.StartsWith("Choose who made the motion", floor.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Equal(("to pay cities in full", ""), new SpokenAmendment { Added = "in full" }.Apply(words));
+        Assert.Equal(SpokenAmendment.FoundTwice,
+            new SpokenAmendment { By = AmendBy.Striking, Struck = "cities" }.Fault(words with { Text = "and tell cities" }));
     }
 
     [Fact]
-    public async Task In_an_assembly_the_picker_draws_three_names_and_a_whole_name_is_found_among_longer_ones()
-    {
-        var (meeting, people) = Hall([.. Enumerable.Range(1, 476).Select(number => $"City {number}")]);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(meeting, people[0])));
-        Assert.Equal(3, NamesBeside(floor.Find("#mover")).Count);
-
-        await floor.ChooseSeat("mover", "City 47");
-
-        Assert.Equal("Mayor, City 47", Words(floor.Find(".seat[aria-pressed=true]")));
-    }
-
-    [Fact]
-    public async Task A_spoken_amendment_takes_four_presses_and_keeps_the_position_of_the_motion()
+    public async Task A_spoken_amendment_shows_the_resulting_motion_keeps_its_position_and_waits_for_a_tap_on_its_mover()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(SupportPending(), Chair)));
+        var room = RoomOf(SupportPending(), Chair);
+        var form = await Dialog(room, "Motion to amend");
+        await form.Find("form").SubmitAsync();
+        Assert.Equal("Type the words to add.", form.Find("[role=alert]").TextContent);
 
-        await Button(floor, "Motion to amend").ClickAsync(new());
-        await floor.Find("#words").InputAsync(new() { Value = "and thank the committee" });
-        Assert.Equal(("[removed: author]", "[added: committee]"), (Words(floor.Find(".preview del")), Words(floor.Find(".preview ins"))));
-        await floor.Find("#words").ChangeAsync(new() { Value = "and thank the committee" });
-        await NamesBeside(floor.Find("#mover"))[1].ClickAsync(new());
-        await NamesBeside(floor.Find("#second"))[0].ClickAsync(new());
-        await floor.Find("form.writing").SubmitAsync();
+        await form.Find("#added").InputAsync(new() { Value = "by letter" });
+        Assert.Equal("[added: by letter]", Words(form.Find(".preview ins")));
+        await form.Find("form").SubmitAsync();
+        Assert.Empty(sent);
+        await Tap(room, "Mayor, Biggs moves");
 
-        var amendment = new MeetingCommand.MakeMotion(Ben.Member, MotionKind.Amend, new(Position.Support, "", "and thank the committee"));
-        Assert.Equal(amendment with { SecondedBy = Ana.Member }, Assert.Single(sent).Command);
+        MotionWords amended = new(Position.Support, "", "and thank the author by letter");
+        Assert.Equal(new MeetingCommand.MakeMotion(Ben.Member, MotionKind.Amend, amended), Assert.Single(sent).Command);
+    }
+
+    [Fact]
+    public async Task An_amendment_of_words_that_changed_meanwhile_is_refused_and_what_was_typed_stays()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var debated = Debated(TallyPolicy.Live);
+        var form = await Dialog(RoomOf(debated, Ben), "Motion to amend");
+        await form.Find("#added").InputAsync(new() { Value = "today" });
+        actions.Close();
+
+        var reworded = Do(debated, Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to call the author")));
+        form = await Dialog(RoomOf(reworded, Ben), "Motion to amend");
+        await form.Find("form").SubmitAsync();
+        Assert.Empty(sent);
+        Assert.Equal(MotionDraft.Outdated, form.Find("[role=alert]").TextContent);
+
+        await Button(form, "Keep my words").ClickAsync(new());
+        await form.Find("form").SubmitAsync();
+        Assert.Equal("to call the author today", Assert.IsType<MeetingCommand.MakeMotion>(Assert.Single(sent).Command).Words.Text);
+        Assert.Equal(2, pressedOn?.Wording);
+    }
+
+    [Fact]
+    public async Task A_motion_that_is_being_written_stays_while_a_point_of_order_waits_and_its_button_says_why()
+    {
+        var debated = Debated(TallyPolicy.Live);
+        var form = await Dialog(RoomOf(debated, Ben), "Motion to amend");
+        await form.Find("#added").InputAsync(new() { Value = "today" });
+
+        form.Render(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.RaisePoint(Ana.Member, "Nobody can hear")), Ben)));
+
+        Assert.Equal(("today", "true"), (ValueOf(form.Find("#added")), Button(form, "Move it").GetAttribute("aria-disabled")));
+        Assert.EndsWith("rules on the point of order.", form.Find("#why-wait").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_chair_declares_a_voice_vote_once_however_often_it_is_pressed_and_a_member_can_demand_a_roll_call()
+    {
+        var open = VoiceVoteOpen();
+        var bar = Bar(open);
+
+        var first = Button(bar, "The noes have it").ClickAsync(new());
+        await Button(bar, "The noes have it").ClickAsync(new());
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        await first;
+
+        Assert.Equal(new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: false), Assert.Single(sent).Command);
+        Assert.Equal(Kinds.Write(new MeetingCommand.Object(1, Ana.Member)),
+            Button(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana))), "Demand a roll call").GetAttribute("data-press"));
     }
 
     [Fact]
@@ -122,64 +139,6 @@ public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Do(Debated(TallyPolicy.Live), Ben, amendment), Ana)));
 
         Assert.Equal("to write to the [removed: author] [added: governor]", Words(Assert.Single(floor.FindAll(".redline"))));
-    }
-
-    [Fact]
-    public async Task An_amendment_that_changes_nothing_is_not_sent()
-    {
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(SupportPending(), Ben)));
-        await Button(floor, "Motion to amend").ClickAsync(new());
-
-        await floor.Find("form.writing").SubmitAsync();
-
-        Assert.Empty(sent);
-        Assert.Equal(MotionDraft.NothingChanged, floor.Find("[role=alert]").TextContent);
-    }
-
-    [Fact]
-    public async Task An_amendment_of_words_that_changed_meanwhile_is_refused_and_what_was_typed_stays()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var debated = Debated(TallyPolicy.Live);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
-        await Button(floor, "Motion to amend").ClickAsync(new());
-        await floor.Find("#words").ChangeAsync(new() { Value = "to write to the governor" });
-
-        var reworded = Do(debated, Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to call the author")));
-        floor.Render(p => p.Add(c => c.Room, RoomOf(reworded, Ben)));
-        await floor.Find("form.writing").SubmitAsync();
-        Assert.Empty(sent);
-        Assert.Equal(MotionDraft.Outdated, floor.Find("[role=alert]").TextContent);
-
-        await Button(floor, "Keep my words").ClickAsync(new());
-        await floor.Find("form.writing").SubmitAsync();
-        Assert.Equal("to write to the governor", Assert.IsType<MeetingCommand.MakeMotion>(Assert.Single(sent).Command).Words.Text);
-        Assert.Equal(2, pressedOn?.Wording);
-    }
-
-    [Fact]
-    public async Task The_chair_declares_a_voice_vote_once_however_often_it_is_pressed_and_a_member_can_demand_a_roll_call()
-    {
-        var open = VoiceVoteOpen();
-        var buttons = Render<VoiceVoteButtons>(p => p.Add(c => c.Room, RoomOf(open, Chair)));
-        var first = Button(buttons, "The noes have it").ClickAsync(new());
-        await Button(buttons, "The noes have it").ClickAsync(new());
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        await first;
-        await Button(buttons, "The ayes have it").ClickAsync(new());
-        await Button(buttons, "Call the roll instead").ClickAsync(new());
-
-        var room = RoomOf(open, Ana);
-        await Button(Render<DemandRollCall>(p => p.Add(c => c.Room, room).Add(c => c.Seat, room.Mine!)), "Demand a roll call")
-            .ClickAsync(new());
-
-        Assert.Empty(Render<VoiceVoteButtons>(p => p.Add(c => c.Room, room)).FindAll("button"));
-        Assert.Equal(
-            [
-                new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: false), new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: true),
-                new MeetingCommand.OrderRollCall(1), new MeetingCommand.Object(1, Ana.Member),
-            ],
-            sent.Select(one => one.Command));
     }
 
     [Fact]
@@ -215,6 +174,4 @@ public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
         var asked = Do(meeting, member, new MeetingCommand.AskToSpeak(member.Member, Side.For));
         return Do(asked, chair, new MeetingCommand.Recognise(View(asked).Session!.Speakers.LastSpeaker, 60));
     }
-
-    private static List<IElement> NamesBeside(IElement search) => [.. search.ParentElement!.QuerySelectorAll("button")];
 }

@@ -11,19 +11,47 @@ namespace CalCities.Collab.Meetings;
 public sealed partial class RoomTests
 {
     [Fact]
-    public async Task Who_votes_just_as_the_vote_ends_is_told_so_and_the_next_ballot_begins_without_it()
+    public async Task A_ballot_has_a_receipt_only_once_it_is_recorded_and_a_refused_one_says_why_until_the_next_vote()
     {
+        JSInterop.Mode = JSRuntimeMode.Loose;
         answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var open = VoteOpen(TallyPolicy.Live);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
-        await card.Find(".ballots .btn.green").ClickAsync(new());
+        var kept = Render<KeptBallot>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
 
-        var ended = Do(open, Chair, new MeetingCommand.VoidVote(1, "Misheard"));
-        card.Render(p => p.Add(c => c.Room, RoomOf(ended, Ana)));
-        Assert.Equal(MeetingRefusals.NoSuchVote.Sentence, card.Find("[role=alert]").TextContent);
+        await kept.InvokeAsync(() => kept.Instance.Press("one", card.Find(".ballots .red").GetAttribute("data-press")!, "fresh"));
+        Assert.Equal(Votes(Ana, Choice.No) with { OnlyIfFirst = true }, Assert.Single(sent).Command);
+        Assert.EndsWith(MeetingRefusals.NoSuchVote.Sentence, kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Equal("Not recorded yet.", Words(card.Find(".receipt")));
 
-        card.Render(p => p.Add(c => c.Room, RoomOf(Do(ended, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), Ana)));
-        Assert.Empty(card.FindAll("[role=alert]"));
+        var voided = Do(open, Chair, new MeetingCommand.VoidVote(1, "Misheard"));
+        var again = Do(voided, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        kept.Render(p => p.Add(c => c.Room, RoomOf(again, Ana)));
+        Assert.Empty(kept.FindAll("[role=alert]"));
+
+        var voted = Do(open, Ana, Votes(Ana, Choice.No));
+        card.Render(p => p.Add(c => c.Room, RoomOf(voted, Ana)));
+        Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(card), StringComparer.Ordinal);
+        Assert.StartsWith($"Recorded: No. Receipt {View(voted).BallotOf(1, Ana.Member)!.Receipt}.", Words(card.Find(".receipt")),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_ballot_whose_wording_changed_on_the_page_is_held_until_the_new_words_are_read()
+    {
+        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ben)));
+        var voided = Do(VoteOpen(TallyPolicy.Live), Chair, new MeetingCommand.VoidVote(1, "Read wrongly"));
+        var reworded = Do(voided, Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor")));
+        var changed = Do(reworded, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+
+        card.Render(p => p.Add(c => c.Room, RoomOf(changed, Ben)));
+        Assert.Equal("The wording has changed since your ballot was opened. It was “to write to the author”.",
+            Words(card.Find("[role=alert]")));
+        Assert.Empty(card.FindAll("[data-press]"));
+
+        await Button(card, "I have read the new wording").ClickAsync(new());
+        Assert.Equal(Kinds.Write(new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2)), card.Find(".green").GetAttribute("data-press"));
+        Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));
     }
 
     [Fact]
@@ -38,19 +66,6 @@ public sealed partial class RoomTests
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(asked, Ben, new MeetingCommand.Object(1, Ben.Member)), Ana)));
 
         Assert.Empty(card.FindAll("[role=alert]"));
-    }
-
-    [Fact]
-    public void Why_a_move_is_not_in_order_is_said_only_as_long_as_it_is_so()
-    {
-        var open = VoteOpen(TallyPolicy.Live);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
-        floor.Find("button[data-kind=Amend]").Click();
-        Assert.Single(floor.FindAll("[role=alert]"));
-
-        floor.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, new MeetingCommand.VoidVote(1, "Misheard")), Ana)));
-
-        Assert.Empty(floor.FindAll("[role=alert]"));
     }
 
     [Fact]
@@ -95,36 +110,6 @@ public sealed partial class RoomTests
         Assert.StartsWith("Vote 1: adopted.", said[0], StringComparison.Ordinal);
         Assert.Equal([said[0], said[0], Asked, Asked], said);
         Assert.Equal("", Spoken.After(null, RoomOf(voted, Ana)).Sentence);   // nor to who comes later
-    }
-
-    [Fact]
-    public async Task Where_the_pressed_button_goes_it_is_said_what_was_done()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        List<string> said = [];
-        Room Room(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) => RoomOf(meeting, Ana) with { Say = said.Add };
-        var away = Do(Called, Ana, new MeetingCommand.Leave(Ana.Member));
-        await Button(Render<MyPlace>(p => p.Add(c => c.Room, Room(away))), "I am in the room").ClickAsync(new());
-        await Button(Render<MyPlace>(p => p.Add(c => c.Room, Room(Called))), "Step out").ClickAsync(new());
-        await Button(Render<Interests>(p => p.Add(c => c.Room, Room(Called))), "No, none").ClickAsync(new());
-        Assert.Equal(["You are checked in.", "You are away now.", "You are taking part in this item."], said);
-
-        var list = Render<SpeakersCard>(p => p.Add(c => c.Room, Room(Called)));
-        await Button(list, "For").ClickAsync(new());
-        JSInterop.VerifyFocusAsyncInvoke();
-        list.Render(p => p.Add(c => c.Room, Room(Do(Called, Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)))));
-        Assert.Equal("You are on the list.", list.Find("[role=status]").TextContent);
-    }
-
-    [Fact]
-    public async Task A_stage_that_was_refused_does_not_look_chosen_and_can_be_pressed_again()
-    {
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.NotNow));
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Chair)));
-        await Button(card, "Public comment").ClickAsync(new());
-        Assert.Equal("false", Button(card, "Public comment").GetAttribute("aria-pressed"));
-        await Button(card, "Public comment").ClickAsync(new());
-        Assert.Equal(2, sent.Count);
     }
 
     [Fact]

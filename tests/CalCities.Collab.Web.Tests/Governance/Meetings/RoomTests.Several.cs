@@ -11,7 +11,7 @@ public sealed partial class RoomTests
     public async Task Everyone_who_is_missing_is_checked_in_with_one_press()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var roll = await ChoosingSeveral();
+        var roll = ChoosingSeveral();
 
         await roll.Find(".all input").ChangeAsync(new() { Value = true });
         await roll.Find(".check input").ChangeAsync(new() { Value = true });
@@ -21,14 +21,14 @@ public sealed partial class RoomTests
         Assert.Equal(
             [new MeetingCommand.CheckIn(Ana.Member, Ana.Member, true), new MeetingCommand.CheckIn(Ben.Member, Ben.Member, true)],
             sent.Select(one => one.Command));
-        Assert.Equal("Checked in 2 members.", Words(roll.Find("form [role=status]")));
+        Assert.Equal("Checked in 2 members.", actions.Said?.Sentence);
     }
 
     [Fact]
     public async Task A_refused_check_in_of_several_says_where_it_stopped_and_keeps_the_rest_chosen()
     {
         answer.SetResult(new Outcome.Refused(KernelRefusals.TooFast));
-        var roll = await ChoosingSeveral();
+        var roll = ChoosingSeveral();
 
         await roll.Find("form").SubmitAsync();
         Assert.Equal("Check the box beside each member who is here.", Words(roll.Find("[role=alert]")));
@@ -41,7 +41,7 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public void A_secretary_has_the_grid_and_her_own_ballot_and_her_chair_has_the_grid_on_request()
+    public void A_secretary_has_the_grid_and_her_own_ballot_and_her_chair_begins_it_with_a_tap()
     {
         var caucus = new GroupId("womens");
         var view = View(VoteOpen(TallyPolicy.Live));
@@ -51,17 +51,14 @@ public sealed partial class RoomTests
         var (secretary, chair) = (As(Ana, new(caucus, Role.Member) { IsSecretary = true }), As(Chair, new(caucus, Role.Chair)));
 
         Assert.True(secretary is { RollCallToEnter: not null, OwesBallot: true, Operates: true, ActsForAnySeat: false });
-        Assert.Null((secretary with { ActsFor = Ben.Member }).Mine);
-        Assert.Null(chair.RollCallToEnter);
-        Assert.NotNull((chair with { CallsRoll = true }).RollCallToEnter);
+        Assert.NotNull(chair.RollCallToEnter);
+        Assert.Equal((true, false), (CallingRoll.BeginsAtOnce(secretary), CallingRoll.BeginsAtOnce(chair)));
     }
 
-    private async Task<IRenderedComponent<RollCard>> ChoosingSeveral()
+    private IRenderedComponent<CheckInSeveral> ChoosingSeveral()
     {
         var alone = new[] { Ana, Ben }.Aggregate(Session(TallyPolicy.Live, [Chair, Ana, Ben]),
             (meeting, person) => Do(meeting, Clerk, new MeetingCommand.Leave(person.Member) { WasMistaken = true }));
-        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(alone, Clerk)));
-        await Button(roll, "Check in several").ClickAsync(new());
-        return roll;
+        return Render<CheckInSeveral>(p => p.Add(c => c.Room, RoomOf(alone, Clerk)));
     }
 }

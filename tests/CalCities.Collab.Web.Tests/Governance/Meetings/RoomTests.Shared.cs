@@ -105,8 +105,8 @@ public sealed partial class RoomTests
         {
             meeting = Do(meeting, voter, Votes(voter, Choice.No));
             view = MeetingView.Fold(view, meeting.Log[^1]);
-            Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, Sees(view, voter))).FindAll("td, .status"),
-                cell => Words(cell) is "No" or "No · in the room");
+            Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, Sees(view, voter))).FindAll("td"),
+                cell => Words(cell) == "No");
             hidden.Render(p => p.Add(c => c.Room, Sees(view, people[19])));
         }
 
@@ -124,7 +124,7 @@ public sealed partial class RoomTests
         var record = Render<RecordCard>(p => p.Add(c => c.Room, Sees(view, Guest)));
         Assert.Equal((atFirst, "mine"), (roll.FindAll("tbody tr").Count, roll.Find("tbody tr").ClassName));
         Assert.Equal(atFirst == seats, record.FindAll("li").Count == view.Record.Count);
-        Assert.Equal(seats, Render<RollCard>(p => p.Add(c => c.Room, Sees(view, Clerk))).FindAll("tbody tr").Count);
+        Assert.Equal(seats, Grid(Sees(view, Clerk)).FindAll("[data-seat]").Count);
 
         await roll.Find(".show-all").ClickAsync(new());
         await record.Find(".show-all").ClickAsync(new());
@@ -199,6 +199,6 @@ public sealed partial class RoomTests
     private sealed class OfTheTally() : SomeCards(typeof(VoteCard), typeof(RollCard), typeof(RecordCard));
 
     private sealed class BesideTheTally() : SomeCards(
-        typeof(MeetingState), typeof(AgendaCard), typeof(Whereabouts), typeof(Interests), typeof(MyPlace), typeof(QuorumLost),
-        typeof(ProTem), typeof(FloorCard), typeof(SpeakersCard), typeof(ResultCards));
+        typeof(MeetingState), typeof(AgendaCard), typeof(Whereabouts), typeof(MyPlace), typeof(MeetingNews), typeof(MemberBar),
+        typeof(FloorCard), typeof(SpeakersCard), typeof(ResultCards));
 }

@@ -16,26 +16,26 @@ public sealed partial class RoomTests
     private static readonly MotionWords SupportWithThanks = new(Position.Support, "", "and thank the author");
 
     [Theory]
-    [InlineData("[data-kind=Substitute]", "", "", "")]
-    [InlineData("[data-kind=Amend]", "", "Support", "and thank the author")]
-    [InlineData("[data-act=OfferFriendlyAmendment]", "friendly-", "Support", "and thank the author")]
+    [InlineData("Substitute motion", "", "")]
+    [InlineData("Motion to amend", "Support", "and thank the author")]
+    [InlineData("Friendly amendment", "Support", "and thank the author")]
     public async Task A_motion_has_the_effect_chosen_in_its_form_and_only_an_amendment_begins_with_one(
-        string button, string prefix, string effect, string beginsWith)
+        string name, string effect, string beginsWith)
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var room = RoomOf(SupportPending(), prefix.Length > 0 ? Clerk : Ben);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, room));
-        await floor.Find(button).ClickAsync(new());
-        Assert.Equal((effect, beginsWith), (ValueOf(floor.Find($"#{prefix}effect")), ValueOf(floor.Find($"#{prefix}words"))));
+        var form = await Dialog(RoomOf(SupportPending(), name == "Friendly amendment" ? Clerk : Ben), name);
+        if (effect.Length > 0)
+            await form.FindAll("[type=radio]")[^1].ChangeAsync(new() { Value = "on" });
+        Assert.Equal((effect, beginsWith), (ValueOf(form.Find("#effect")), ValueOf(form.Find("#words"))));
 
-        await floor.Find($"#{prefix}words").ChangeAsync(new() { Value = "Ask for more time" });
-        await floor.Find($"#{prefix}effect").ChangeAsync(new() { Value = "" });
-        await floor.Find($"#{prefix}words").Closest("form")!.SubmitAsync();
+        await form.Find("#words").ChangeAsync(new() { Value = "Ask for more time" });
+        await form.Find("#effect").ChangeAsync(new() { Value = "" });
+        await form.Find("form").SubmitAsync();
         Assert.Empty(sent);
-        Assert.Equal(MotionDraft.EffectMissing, floor.Find("[role=alert]").TextContent);
+        Assert.Equal(MotionDraft.EffectMissing, form.Find("[role=alert]").TextContent);
 
-        await floor.Find($"#{prefix}effect").ChangeAsync(new() { Value = "words" });
-        await floor.Find($"#{prefix}words").Closest("form")!.SubmitAsync();
+        await form.Find("#effect").ChangeAsync(new() { Value = "words" });
+        await form.Find("form").SubmitAsync();
         var command = Assert.Single(sent).Command;
         Assert.Equal(
             new MotionWords(null, "", "Ask for more time"),
@@ -46,25 +46,15 @@ public sealed partial class RoomTests
     public async Task An_effect_is_asked_again_when_the_pending_motion_changes_and_the_typed_words_stay()
     {
         var pending = SupportPending();
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(pending, Ben)));
-        await floor.Find("[data-kind=Substitute]").ClickAsync(new());
-        await floor.Find("#words").ChangeAsync(new() { Value = "and write today" });
-        await floor.Find("#effect").ChangeAsync(new() { Value = "Oppose" });
+        var form = await Dialog(RoomOf(pending, Ben), "Substitute motion");
+        await form.Find("#words").ChangeAsync(new() { Value = "and write today" });
+        await form.Find("#effect").ChangeAsync(new() { Value = "Oppose" });
 
         var reworded = Do(pending, Clerk, new MeetingCommand.AmendFriendly(1, new(Position.Watch, "", "")));
-        floor.Render(p => p.Add(c => c.Room, RoomOf(reworded, Ben)));
+        form.Render(p => p.Add(c => c.Room, RoomOf(reworded, Ben)));
 
-        Assert.Equal(("", "and write today"), (ValueOf(floor.Find("#effect")), ValueOf(floor.Find("#words"))));
-    }
-
-    [Fact]
-    public void A_chosen_member_who_leaves_stays_chosen_and_is_marked()
-    {
-        var left = Do(Debated(TallyPolicy.Live), Ben, new MeetingCommand.StepOut(Ben.Member));
-
-        var list = Render<SeatChoice>(p => p.Add(c => c.Id, "mover").Add(c => c.Room, RoomOf(left, Chair)).Add(c => c.Seat, "ben"));
-
-        Assert.Equal("Mayor, Biggs (not taking part)", Words(list.Find("[aria-pressed=true]")));
+        Assert.Equal(("", "and write today"), (ValueOf(form.Find("#effect")), ValueOf(form.Find("#words"))));
+        Assert.Empty((await Dialog(RoomOf(pending, Ben), "Motion to suspend the rules")).FindAll("#effect"));
     }
 
     [Fact]
@@ -73,8 +63,7 @@ public sealed partial class RoomTests
         answer.SetResult(new Outcome.Recorded(20, 20));
         var open = Do(Debated(TallyPolicy.AfterClose), Chair, new MeetingCommand.OpenVote(1, VoteMethod.HandCount));
         var card = Bar(open);
-        await Button(card, "Close the vote").ClickAsync(new());
-        Assert.Empty(sent);
+        Assert.Equal(["Enter the count"], card.FindAll("button").Select(Words));
 
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.EnterHands(1, 2, 1, 0)), Chair)));
         await Button(card, "Close the vote: 2 yes, 1 no, 0 abstaining").ClickAsync(new());
@@ -136,13 +125,15 @@ public sealed partial class RoomTests
 
     private static string ValueOf(IElement field) => field.GetAttribute("value") ?? "";
 
-    private FakeMeeting SupportPending()
+    private FakeMeeting BillCalled()
     {
         ComponentFactories.AddStub<Hearings.VoteBy>();   // it reads the hub's list of hearings
         BillId bill = new("202520260SB54");
         var session = Session(TallyPolicy.Live, [Chair, Ana, Ben]).Knowing(bill.Stream, new BillFact("SB 54", "Solid waste"));
         var onBill = Do(session, Clerk, new MeetingCommand.ChangeItem(1, new(ItemKind.Action, "Solid waste", bill, null, [])));
-        var called = Do(Do(onBill, Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
-        return Do(called, Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, SupportWithThanks) { SecondedBy = Ben.Member });
+        return Do(Do(onBill, Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
     }
+
+    private FakeMeeting SupportPending() =>
+        Do(BillCalled(), Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, SupportWithThanks) { SecondedBy = Ben.Member });
 }

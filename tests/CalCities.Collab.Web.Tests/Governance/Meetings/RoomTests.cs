@@ -23,64 +23,10 @@ public sealed partial class RoomTests : BunitContext
         Clerk = new(new MemberId("clerk"), new Standing("Clerk", null, Duty.Clerk, []));
 
     private readonly List<(CommandId Id, MeetingCommand Command)> sent = [];
-    private readonly MotionNeeds needs = new();
+    private readonly ActionRunner actions = new();
     private readonly FakeTimeProvider clock = new();
     private TaskCompletionSource<Outcome> answer = new();
     private Scene? pressedOn;
-
-    [Fact]
-    public async Task A_ballot_is_pressed_and_has_a_receipt_only_once_it_is_recorded()
-    {
-        var open = VoteOpen(TallyPolicy.Live);
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
-        Assert.Equal(["Yes false", "No false", "Abstain false"], Ballots(card), StringComparer.Ordinal);
-        Assert.Equal("Not recorded yet.", Words(card.Find(".receipt")));
-
-        var pressing = card.Find(".ballots .btn.red").ClickAsync(new());
-        card.Render();
-        Assert.Equal("Sending your vote …", Words(card.Find(".receipt")));
-        Assert.Equal(["Yes false", "No false", "Abstain false"], Ballots(card), StringComparer.Ordinal);
-
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        await pressing;
-        var voted = Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1));
-        card.Render(p => p.Add(c => c.Room, RoomOf(voted, Ana)));
-
-        Assert.Equal([new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)], sent.Select(one => one.Command));
-        Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(card), StringComparer.Ordinal);
-        Assert.Equal($"Recorded: No. Receipt {View(voted).BallotOf(1, Ana.Member)!.Receipt}. You can change it until the chair closes the vote.", Words(card.Find(".receipt")));
-    }
-
-    [Fact]
-    public async Task A_ballot_pressed_twice_is_sent_once_and_one_whose_answer_was_lost_keeps_its_id()
-    {
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
-
-        var first = card.Find(".ballots .btn.green").ClickAsync(new());
-        await card.Find(".ballots .btn.green").ClickAsync(new());
-        Assert.Single(sent);
-        answer.SetResult(new Outcome.Unknown());
-        await first;
-        Assert.Equal("The hub can’t be reached at the moment. Try again. It won’t be done twice.", card.Find("[role=alert]").TextContent);
-        answer = new();
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        await card.Find(".ballots .btn.green").ClickAsync(new());
-
-        Assert.Equal(2, sent.Count);
-        Assert.Equal(sent[0], sent[1]);
-    }
-
-    [Fact]
-    public async Task A_refused_ballot_says_why_and_stays_unrecorded()
-    {
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.WordingChanged));
-
-        await card.Find(".ballots .btn.green").ClickAsync(new());
-
-        Assert.Equal(MeetingRefusals.WordingChanged.Sentence, card.Find("[role=alert]").TextContent);
-        Assert.Equal("Not recorded yet.", Words(card.Find(".receipt")));
-    }
 
     [Fact]
     public void A_tally_that_the_bodys_rule_holds_back_shows_nothing_of_others_anywhere()
@@ -170,35 +116,6 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public void A_move_that_is_not_in_order_can_be_reached_is_described_by_its_reason_and_says_it_when_pressed()
-    {
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
-        var move = floor.Find("button[data-kind=Amend]");
-        var reason = floor.Find("#" + move.GetAttribute("aria-describedby")).TextContent;
-        Assert.Equal("Rosenberg's Rules: a vote is open. This has to wait until the chair closes it.", reason);
-        Assert.Equal(("true", false), (move.GetAttribute("aria-disabled"), move.HasAttribute("disabled")));
-
-        move.Click();
-
-        Assert.Equal(reason, floor.Find("[role=alert]").TextContent);
-        Assert.Empty(sent);
-    }
-
-    [Fact]
-    public void What_the_chair_may_not_do_now_stands_apart_with_its_reason()
-    {
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair)));
-        var finish = card.FindAll("button[aria-disabled=true]").Single(button => button.TextContent == "Finish the item");
-
-        finish.Click();
-
-        Assert.Equal(card.Find("#" + finish.GetAttribute("aria-describedby")).TextContent, card.Find("[role=alert]").TextContent);
-        Assert.DoesNotContain(card.FindAll("button"), button => button.TextContent == "Close the vote");
-        Assert.Equal("Close the vote", Bar(VoteOpen(TallyPolicy.Live)).Find(".btn.primary").TextContent);
-        Assert.Empty(sent);
-    }
-
-    [Fact]
     public async Task The_clerk_corrects_a_line_of_an_approved_log_with_its_words_as_read_and_nobody_else_is_offered_it()
     {
         var draft = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.Adjourn());
@@ -233,7 +150,6 @@ public sealed partial class RoomTests : BunitContext
     public async Task A_vote_from_paper_is_entered_by_name_by_the_clerk_and_no_device_has_a_ballot_in_it()
     {
         var debated = Debated(TallyPolicy.AfterClose);
-        Assert.Contains("to write to the author", Render<PaperVote>(p => p.Add(c => c.Room, RoomOf(debated, Clerk))).Find("form p").TextContent, StringComparison.Ordinal);
         var open = Do(debated, Clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = By.Start });
         var sheet = Grid(RoomOf(open, Chair));
         Assert.Equal(["Arcata Mayor", "Biggs Mayor", "Davis Mayor"], RowsOf(sheet));
@@ -242,23 +158,11 @@ public sealed partial class RoomTests : BunitContext
         await Enter(sheet, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
         // The body hides how an open vote stands; what was just entered is not hidden from who entered it.
         sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, Assert.Single(sent).Command), Chair)));
-        Assert.Equal("Biggs Mayor your entry No", RowsOf(sheet)[1]);
+        Assert.Equal("Biggs Mayor No, your entry", RowsOf(sheet)[1]);
 
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
         Assert.Empty(card.FindAll(".ballots"));
         Assert.Contains("Taken on paper (", card.Find("#ballot").TextContent, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Without_a_quorum_the_floor_says_which_moves_are_left()
-    {
-        var left = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.Leave(Ana.Member)), Ben, new MeetingCommand.Leave(Ben.Member));
-
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(left, Chair)));
-
-        Assert.Equal("There is no quorum. Until members return, the body may only adjourn, recess, set a time to meet again, or call absentees.", floor.Find(".refusal").TextContent);
-        Assert.Equal(["Adjourn", "FixTimeToAdjourn", "Recess"],
-            floor.FindAll("button[data-kind]:not([aria-disabled])").Select(button => button.GetAttribute("data-kind")!).Order(StringComparer.Ordinal), StringComparer.Ordinal);
     }
 
     [Fact]
@@ -278,7 +182,7 @@ public sealed partial class RoomTests : BunitContext
 
         Assert.Equal([new MeetingCommand.CloseVote(1)], sent.Select(one => one.Command));
         Assert.Empty(vote.FindAll("button, a, input"));
-        Assert.Equal("Vote 1: failed, 0 yes, 3 no, 0 abstaining.", Words(vote.Find(".words")));
+        Assert.Equal("Vote 1, on the amendment: failed, 0 yes, 3 no, 0 abstaining.", Words(vote.Find(".words")));
         await Assert.ThrowsAnyAsync<Exception>(() => close.ClickAsync(new()));
         Assert.Single(sent);
 
@@ -316,122 +220,6 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public async Task A_ballot_whose_wording_changed_on_the_page_is_held_until_the_new_words_are_read()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ben)));
-        var changed = Do(Do(Do(VoteOpen(TallyPolicy.Live), Chair, new MeetingCommand.VoidVote(1, "Read wrongly")),
-            Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor"))), Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        var yes = card.Find(".ballots .btn.green");
-
-        card.Render(p => p.Add(c => c.Room, RoomOf(changed, Ben)));
-
-        Assert.Equal("The wording has changed since your ballot was opened. It was “to write to the author”.", Words(card.Find("[role=alert]")));
-        Assert.Equal("“to write to the governor”", card.Find(".words").TextContent);
-        await yes.ClickAsync(new());
-        await card.Find(".ballots .btn.green").ClickAsync(new());
-        Assert.Empty(sent);
-        await Button(card, "I have read the new wording").ClickAsync(new());
-        await card.Find(".ballots .btn.green").ClickAsync(new());
-        Assert.Equal([new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2)], sent.Select(one => one.Command));
-        Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));   // who opens it now has opened these words
-    }
-
-    [Fact]
-    public async Task A_friendly_amendment_is_made_where_the_rules_have_it_and_says_by_its_rule_why_not()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Clerk)));
-        await floor.Find("[data-act=OfferFriendlyAmendment]").ClickAsync(new());
-        Assert.Equal("to write to the author", floor.Find("#friendly-words").GetAttribute("value"));
-        await floor.Find("#friendly-words").ChangeAsync(new() { Value = "to write to the governor" });
-        await floor.Find("form[aria-label='Friendly amendment']").SubmitAsync();
-        Assert.Equal(new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor")), sent[^1].Command);
-        // Nor does its mover alone, where someone has seconded it.
-        foreach (var person in new[] { Ana, Ben })
-            Assert.Equal("true", Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), person))).Find("[data-act=OfferFriendlyAmendment]").GetAttribute("aria-disabled"));
-
-        var robert = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live, RulesOfOrder.RobertSmallBoard), Ana)));
-        var refused = robert.Find("[data-act=OfferFriendlyAmendment]");
-        var reason = robert.Find("#" + refused.GetAttribute("aria-describedby")).TextContent;
-        await refused.ClickAsync(new());
-        Assert.Equal(("true", reason), (refused.GetAttribute("aria-disabled"), robert.Find("[role=alert]").TextContent));
-        Assert.StartsWith(RuleSet.Of(RulesOfOrder.RobertSmallBoard).Name + ": ", reason, StringComparison.Ordinal);
-        Assert.Single(sent);
-    }
-
-    [Fact]
-    public async Task A_motion_that_is_being_written_stays_while_a_point_of_order_waits_and_its_button_says_why()
-    {
-        var debated = Debated(TallyPolicy.Live);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
-        await floor.Find("[data-kind=Amend]").ClickAsync(new());
-        await floor.Find("#words").ChangeAsync(new() { Value = "to write to the governor" });
-
-        floor.Render(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.RaisePoint(Ana.Member, "Nobody can hear")), Ben)));
-
-        Assert.Equal("to write to the governor", floor.Find("#words").GetAttribute("value"));
-        var move = Button(floor, "Move it");
-        Assert.Equal("true", move.GetAttribute("aria-disabled"));
-        Assert.NotEmpty(floor.Find("#" + move.GetAttribute("aria-describedby")).TextContent);
-        floor.Render(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
-        Assert.False(Button(floor, "Move it").HasAttribute("aria-disabled"));
-    }
-
-    [Fact]
-    public async Task A_refusal_stands_beside_the_button_that_was_pressed()
-    {
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.BadWords));
-        var debated = Debated(TallyPolicy.Live);
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
-        await floor.Find("[data-kind=Amend]").ClickAsync(new());
-        await floor.Find("#words").ChangeAsync(new() { Value = " " });
-        await floor.Find("#words").Closest("form")!.SubmitAsync();
-        Assert.NotNull(floor.Find("[role=alert]").Closest("form")?.QuerySelector("#words"));
-        var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), Ana)));
-        await Button(agenda, "Undo the recusal from item 1").ClickAsync(new());
-        Assert.NotNull(agenda.Find("[role=alert]").Closest("li"));
-    }
-
-    [Fact]
-    public async Task A_motion_has_the_position_that_stands_in_its_form_and_none_where_there_is_no_field_for_one()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        ComponentFactories.AddStub<Hearings.VoteBy>();   // it asks lists that there are none of without a hub
-        Bills.BillId bill = new("202520260SB54");
-        MotionWords support = new(Position.Support, "", "");
-        var onBill = Do(Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]).Knowing(bill.Stream, new Bills.BillFact("SB 54", "Solid waste")),
-            Clerk, new MeetingCommand.ChangeItem(1, new ItemText(ItemKind.Action, "Solid waste", bill, null, []))), Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
-        var moved = Do(Do(onBill, Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, support)), Ben, new MeetingCommand.SecondMotion(1, Ben.Member));
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(moved, Ben)));
-
-        await floor.Find("[data-kind=Amend]").ClickAsync(new());
-        Assert.Single(floor.FindAll("#effect"));
-        await floor.Find("[data-kind=SuspendRules]").ClickAsync(new());
-        Assert.Empty(floor.FindAll("#effect"));
-        await floor.Find("#words").ChangeAsync(new() { Value = "to hear the author" });
-        await floor.Find("#words").Closest("form")!.SubmitAsync();
-        Assert.Equal(new MeetingCommand.MakeMotion(Ben.Member, MotionKind.SuspendRules, new(null, "", "to hear the author")), Assert.Single(sent).Command);
-
-        // What the body has decided stands apart, with the way to take it up again.
-        var decided = Do(new[] { Chair, Ana, Ben }.Aggregate(Do(moved, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.Yes, 1))), Chair, new MeetingCommand.CloseVote(1));
-        var after = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(decided, Ben)));
-        Assert.EndsWith("Move to reconsider it.", after.Find("#" + Button(after, "Decide the position again").GetAttribute("aria-describedby")).TextContent, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task The_clerk_takes_out_what_they_entered_for_the_wrong_member_and_nothing_that_a_member_cast()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        MeetingCommand.Cast yes = new(1, Ana.Member, Choice.Yes, 1);
-        var open = VoteOpen(TallyPolicy.Live);
-        IRenderedComponent<VoteCard> For(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Clerk) with { ActsFor = Ana.Member }));
-        await Button(For(Do(open, Clerk, yes)), "Entered by mistake: undo").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.Yes), Assert.Single(sent).Command);
-        Assert.All([open, Do(open, Ana, yes)], meeting => Assert.DoesNotContain(For(meeting).FindAll("button"), button => Words(button).StartsWith("Entered by mistake", StringComparison.Ordinal)));
-    }
-
-    [Fact]
     public void Asked_for_unanimous_consent_one_is_told_when_too_few_are_there_for_it()
     {
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent) { Needs = Threshold.TwoThirds with { Base = VoteBase.Membership, Share = Fraction.All } });
@@ -450,32 +238,6 @@ public sealed partial class RoomTests : BunitContext
         var limited = Voted(moved, 2, 1);
         Assert.Contains("The body limited debate on this motion: “One minute each”. Set the speaking time to match.", List(limited), StringComparison.Ordinal);
         Assert.All([moved, Voted(limited, 1, 2)], meeting => Assert.DoesNotContain("limited debate", List(meeting), StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public async Task The_chair_rules_in_order_what_only_the_rules_of_order_refuse()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var debated = Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Table, new(null, "", "")));   // is waiting for a second
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
-        var rule = floor.FindAll("button").First(button => Words(button) == "Rule it in order …");
-        var kind = Enum.Parse<MotionKind>(rule.ParentElement!.QuerySelectorAll("[data-kind]")[1].GetAttribute("data-kind")!);
-        await rule.ClickAsync(new());
-        await floor.Find("#why-move-ruled").ChangeAsync(new() { Value = MeetingWords.Of(kind, BodyRules.OfTheLeague) });
-        await floor.Find("#why-move-reason").ChangeAsync(new() { Value = "The hour is late" });
-        await floor.Find("form[aria-label='Rule a move in order']").SubmitAsync();
-        Assert.Equal(new MeetingCommand.RuleInOrder(Move.Make(kind), "The hour is late"), Assert.Single(sent).Command);
-
-        var list = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Chair, new MeetingCommand.CloseList()), Chair)));
-        await Button(list, "Rule it in order …").ClickAsync(new());
-        await list.Find("#why-speak-reason").ChangeAsync(new() { Value = "One more" });
-        await list.Find("form[aria-label='Rule a move in order']").SubmitAsync();
-        Assert.Equal(new MeetingCommand.RuleInOrder(Move.Of(Act.AskToSpeak), "One more"), sent[^1].Command);
-        Assert.Contains(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair))).FindAll("button"), button => Words(button) == "Rule it in order …");
-
-        Assert.DoesNotContain(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ana))).FindAll("button"), button => Words(button) == "Rule it in order …");
-        // With a vote open nothing is: the reason is no rule that the chair may set aside.
-        Assert.DoesNotContain(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).FindAll("button"), button => Words(button) == "Rule it in order …");
     }
 
     [Fact]
@@ -503,7 +265,7 @@ public sealed partial class RoomTests : BunitContext
         answer.SetResult(new Outcome.Recorded(20, 20));
         var open = VoteOpen(TallyPolicy.Live);
         Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ben))).FindAll("count-down"));
-        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(open, Chair))), "3 minutes").ClickAsync(new());
+        await Take(RoomOf(open, Chair), "Remind members to vote in 3 minutes");
         Assert.Equal([new MeetingCommand.RemindIn(1, 180)], sent.Select(one => one.Command));
 
         var clock = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, new MeetingCommand.RemindIn(1, 180)), Ben))).Find("count-down");
@@ -518,15 +280,15 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
         Assert.Equal((View(speaking).Session!.Speakers.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
-        await Button(card, "+30 seconds").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.ExtendTime(30), sent[^1].Command);
+        await Button(card, "+1 minute").ClickAsync(new());
+        Assert.Equal(new MeetingCommand.ExtendTime(60), sent[^1].Command);
 
         var ended = Do(Do(speaking, Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")), Chair, new MeetingCommand.Recognise(2, 60));
         var over = Do(ended, Chair, new MeetingCommand.EndSpeech());
-        card.Render(p => p.Add(c => c.Room, RoomOf(over, Chair) with { Divisions = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Redwood Empire" } }));
-        Assert.Empty(card.FindAll("count-down"));
+        var divisions = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Redwood Empire" };
+        var times = Render<SpeakingTimes>(p => p.Add(c => c.Room, RoomOf(over, Chair) with { Divisions = divisions }));
         Assert.Equal(["Redwood Empire 1 0:02", "Mayor, Arcata 1 0:02", "Public and staff 1 0:01", "A resident, the public 1 0:01"],
-            card.FindAll("table[aria-label='Speaking time so far'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
+            times.FindAll("tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
     }
 
     [Fact]
@@ -537,18 +299,9 @@ public sealed partial class RoomTests : BunitContext
 
         var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
-        Assert.Equal(["Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected", "Mayor, Davis in the room"],
-            roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => Words(row.Children[0])), StringComparer.Ordinal);
+        Assert.Equal(["in the room", "in the room", "in the room, not connected"],
+            roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => Words(row.Children[1])), StringComparer.Ordinal);
         Assert.Equal(["At large 2 of 2", "Redwood Empire 1 of 1"], roll.FindAll("table[aria-label='Present by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
-    }
-
-    [Fact]
-    public void The_card_of_acts_is_headed_by_what_its_viewer_is()
-    {
-        Assert.StartsWith("Chair", Words(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).Find("h2")), StringComparison.Ordinal);
-        var clerk = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Clerk)));
-        Assert.StartsWith("For the chair", Words(clerk.Find("h2")), StringComparison.Ordinal);
-        Assert.Equal("For the chair", clerk.Find("section").GetAttribute("aria-label"));
     }
 
     [Fact]
@@ -622,7 +375,7 @@ public sealed partial class RoomTests : BunitContext
             pressedOn = command.On;
             return answer.Task;
         })
-    { Needs = needs };
+    { Actions = actions };
 
     private static MeetingView View(FakeMeeting meeting) => meeting.Log.Aggregate(MeetingView.Blank(meeting.Stream), MeetingView.Fold);
 

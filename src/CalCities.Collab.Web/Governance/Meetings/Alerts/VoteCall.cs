@@ -10,7 +10,7 @@ internal static class VoteCall
     {
         if (room.OwesBallot)
             return "Vote now";
-        if (room is not { ActsFor: null, IsRecused: false, Session: { Vote: { TakenOnPaper: null } vote, IsVotePaused: false } session })
+        if (room is not { IsRecused: false, Session: { Vote: { TakenOnPaper: null } vote, IsVotePaused: false } session })
             return null;
         if (room.Mine is { Attendance: Attendance.Present })
             return vote.Method == VoteMethod.RollCall ? null : "A vote is open";

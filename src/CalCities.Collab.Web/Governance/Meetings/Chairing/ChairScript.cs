@@ -23,21 +23,14 @@ internal static class ChairScript
         {
             Phase.RollOpen => CallToOrder(room, session),
             Phase.InRecess when session.Business.ClosedSessionOn is not null =>
-                new NextStep("", null) { Note = "The body is in closed session. Enter its report below to return." },
-            Phase.InRecess => new NextStep("The meeting will come back to order.", Offer.Of(Act.Resume, room))
+                new NextStep("", SessionActions.Resume(room)) { Note = "The body is in closed session." },
+            Phase.InRecess => new NextStep("The meeting will come back to order.", SessionActions.Resume(room).IfInOrder)
             {
                 Note = "The meeting is in recess.",
             },
             _ => InSession(room, session),
         };
     }
-
-    /// <summary>The bar has the chair's own check-in, so the page shows no card for it.</summary>
-    public static bool OffersCheckIn(Room room) => room.HasConsole && CheckIn(room, room.Session!) is not null;
-
-    /// <summary>The clerk enters who takes the chair.</summary>
-    public static IEnumerable<Offer> Handovers(Room room) => room.CouldPreside.Select(member =>
-        new Offer($"{room.NameOfMember(member)} takes the chair", new MeetingCommand.TakeTheChair { Officer = member }));
 
     /// <summary>The clerk's step while nobody is there to preside; null once somebody is.</summary>
     private static NextStep? WithoutOfficer(Room room, Session session)
@@ -46,22 +39,24 @@ internal static class ChairScript
         if (hasBegun ? !roll.IsAway(room.Officer) : room.CouldPreside.Any())
             return null;
         var expected = hasBegun ? room.Officer : room.Officers.FirstOrDefault();
-        var step = new NextStep("", null) { Note = "Nobody is here to preside. Check in the chair, or enter who presides below." };
+        var step = new NextStep("", null) { Note = "Nobody is here to preside. Check in the chair, or name a member." };
         if (roll.SeatOf(expected) is { } away)
             step = step with { Next = new($"{room.NameOf(away)} is back", new MeetingCommand.Return(away.Holder)) };
         else if (roll.Find(expected) is { IsOccupied: false } seat)
             step = step with { Next = new($"{room.NameOf(seat)} is in the room", new MeetingCommand.CheckIn(expected, expected, false)) };
         if (step.Next?.Command is MeetingCommand.CheckIn inTheRoom)
-            step = step.Or(new Offer($"{room.NameOf(expected)} is remote", inTheRoom with { IsRemote = true }));
-        return hasBegun ? step.Or(Handovers(room)) with { Note = "The presiding officer is away. Enter who presides now." } : step;
+            step = step.Or(new MeetingAction($"{room.NameOf(expected)} is remote", inTheRoom with { IsRemote = true }));
+        if (hasBegun)
+            step = step.Or(SessionActions.Handovers(room)) with { Note = "The presiding officer is away. Enter who presides now." };
+        return step.Or(SessionActions.NameProTem(room));
     }
 
     private static NextStep BeforeTheRoll(Room room)
     {
-        var open = new Offer("Open the roll", new MeetingCommand.OpenRoll(room.Plan.Group))
+        var open = new MeetingAction("Open the roll", new MeetingCommand.OpenRoll(room.Plan.Group))
         {
-            Question = TooEarly.ForTheRoll(room.Plan.Starts, room.Now),
-            Yes = "Yes, open the roll now",
+            Note = TooEarly.ForTheRoll(room.Plan.Starts, room.Now),
+            Button = "Yes, open the roll now",
         };
         if (room.Plan.Revision == 0)
             return new NextStep("", null) { Note = "Write the agenda and post it, under “Prepare the meeting”." }.Or(open);
@@ -73,7 +68,7 @@ internal static class ChairScript
     {
         if (session.Roll.SeatOf(room.Me) is { } own)
         {
-            var back = new Offer("I am back", new MeetingCommand.Return(own.Holder));
+            var back = new MeetingAction("I am back", new MeetingCommand.Return(own.Holder));
             return own.IsPresent ? null : new("", back) { Note = "You have stepped out. The vice chair can preside until you return." };
         }
 
@@ -81,24 +76,24 @@ internal static class ChairScript
             return null;
         var inTheRoom = new MeetingCommand.CheckIn(seat.Holder, room.Me, IsRemote: false);
         return new NextStep("", new("I am in the room", inTheRoom)) { Note = "Check yourself in, so that you can preside." }
-            .Or(new Offer("I am joining remotely", inTheRoom with { IsRemote = true }));
+            .Or(new MeetingAction("I am joining remotely", inTheRoom with { IsRemote = true }));
     }
 
     private static NextStep CallToOrder(Room room, Session session)
     {
-        var call = new Offer("Call to order", new MeetingCommand.CallToOrder())
+        var call = new MeetingAction("Call to order", new MeetingCommand.CallToOrder())
         {
-            Question = TooEarly.ForOrder(room.Plan.Starts, room.Now),
-            Yes = "Yes, call to order now",
+            Note = TooEarly.ForOrder(room.Plan.Starts, room.Now),
+            Button = "Yes, call to order now",
         };
-        var (others, presides) = (Enumerable.Empty<Offer>(), "");
+        var (others, presides) = (Enumerable.Empty<MeetingAction>(), "");
         if (!room.MayPreside && room.CouldPreside.ToList() is [var first, .. var rest])
         {
             call = call with { Command = new MeetingCommand.CallToOrder { Officer = first } };
             presides = $" {room.NameOfMember(first)} presides.";
             others = rest.Select(other => call with
             {
-                Label = $"{room.NameOfMember(other)} calls to order",
+                Name = $"{room.NameOfMember(other)} calls to order",
                 Command = new MeetingCommand.CallToOrder { Officer = other },
             });
         }
@@ -107,13 +102,14 @@ internal static class ChairScript
         if (session.HasQuorum)
             return begin.Or(others);
         var missing = Plural.Of(session.QuorumNeeded - session.Attending, "more member");
-        return new NextStep("Please check in on your device or with the clerk.", null) { Note = $"A quorum needs {missing}." }.Or(call);
+        return new NextStep("Please answer as I call your name, or check in on your phone.", null) { Note = $"A quorum needs {missing}." }
+            .Or(SeatActions.Several, call);
     }
 
     private static NextStep InSession(Room room, Session session)
     {
         if (session.Business.Point is not null)
-            return new("A point of order has been raised. The chair will rule on it.", null) { Note = "Enter your ruling below." };
+            return new NextStep("A point of order has been raised. The chair will rule on it.", null).Or(MotionActions.Rulings(room));
         if (session.Vote is { } vote)
             return VoteScript.While(room, session, vote);
         if (session.Roll.SeatOf(room.Officer) is { } officer && session.IsOut(officer))
@@ -121,25 +117,28 @@ internal static class ChairScript
             return new NextStep("I am recused from this item, and ask the vice chair to preside.", null)
             {
                 Note = room.Presides
-                    ? "The vice chair presses “Take the chair”. If there is none, members choose someone and the clerk enters the name."
+                    ? "The vice chair presses More, then “Take the chair”. If there is none, members choose someone for the clerk to enter."
                     : "Enter who takes the chair. If there is no vice chair, members choose someone.",
-            }.Or(room.IsClerk ? Handovers(room) : []).Or(Offer.Of(Act.FinishItem, room));
+            }.Or(room.IsClerk ? SessionActions.Handovers(room) : []).Or(SessionActions.NameProTem(room), ItemActions.Finish(room));
         }
 
         if (session.LacksOnlyRecused)
         {
-            return new("Without the recused members we have no quorum for this item, so it is postponed.", Offer.Of(Act.FinishItem, room))
+            var finish = ItemActions.Finish(room).IfInOrder;
+            return new("Without the recused members we have no quorum for this item, so it is postponed.", finish)
             {
                 Note = "If alternates check in for them, the item can proceed.",
             };
         }
 
+        if (room.Actions.Unmoved is not null)
+            return new("", null) { Note = "Tap the name of the member who moves it." };
         if (!session.HasQuorum && !(session.Top is { } top && Parliamentarian.RulesOf(session)[top.Kind].WithoutQuorum))
         {
-            return new NextStep("We don’t have a quorum, so we can take no action.", Offer.Of(Act.Recess, room))
+            return new NextStep("We don’t have a quorum, so we can take no action.", SessionActions.Recess(room).IfInOrder)
             {
                 Note = "Wait for members to return, recess or adjourn.",
-            }.Or(Offer.Of(Act.Adjourn, room));
+            }.Or(SessionActions.Adjourn(room).IfInOrder);
         }
 
         var step = session.Top is { } motion ? VoteScript.Before(room, session, motion)
@@ -151,7 +150,7 @@ internal static class ChairScript
     private static NextStep BetweenItems(Room room, Session session)
     {
         if (room.Plan.Next(session) is not { } next)
-            return new("That completes our agenda. Without objection, we will adjourn.", Offer.Of(Act.Adjourn, room));
+            return new("That completes our agenda. Without objection, we will adjourn.", SessionActions.Adjourn(room).IfInOrder);
         var calendar = room.Plan.OnCalendar(session).ToList();
         var together = calendar.Contains(next) ? MeetingWords.Calendar([.. calendar]) : null;
         var (number, title, call) = (room.Plan.NumberOf(next.Item), MeetingWords.TitleOf(next), new MeetingCommand.CallItem(next.Item));
@@ -172,15 +171,16 @@ internal static class ChairScript
         if (speakers.Waiting is not [var first, ..] || Parliamentarian.Against(session, room.Officer, first) is not null)
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;
-        var recognize = new Offer($"Next speaker: {first.Name}", new MeetingCommand.Recognise(first.Speaker, seconds));
+        var recognize = SpeakerActions.Recognize($"Next speaker: {first.Name}", room, first);
         var isForDebate = session.Top?.IsTakenUp ?? (!ItemScript.AsksInterests(session) && session.Business.BeforeVote is null);
         if (!isForDebate && first.Side != Side.PointOfOrder)
             return step with { Others = [recognize, .. step.Others] };
         var thanks = speakers.Speech is null ? "" : "Thank you. ";
         var floor = first.Side == Side.PointOfOrder ? "please state your point of order" : $"you have {MeetingWords.Minutes(seconds)}";
-        var rollCall = step.Others.FirstOrDefault(offer => offer.Command is MeetingCommand.OpenVote);
+        var rollCall = step.Others.FirstOrDefault(action => action.Command is MeetingCommand.OpenVote);
         return new NextStep($"{thanks}{first.Name}, {floor}.", recognize) { Note = step.Note }
-            .Or(step.Next, step.Next?.Command is MeetingCommand.OpenVote ? null : rollCall);
+            .Or(step.Others.Where(action => action.Command is not MeetingCommand.OpenVote).Prepend(step.Next))
+            .Or(step.Next?.Command is MeetingCommand.OpenVote ? null : rollCall);
     }
 
     /// <summary>A result is announced until other business begins.</summary>

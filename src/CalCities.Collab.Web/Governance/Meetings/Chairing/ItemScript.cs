@@ -5,70 +5,95 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The chair's steps on an item while no motion is pending.</summary>
 internal static class ItemScript
 {
-    public const string AskThePublic = "Does any member of the public wish to comment?";
+    private const string AskThePublic = "Does any member of the public wish to comment?";
 
-    public static Offer OpenComment { get; } = new("Open public comment", new MeetingCommand.OpenStage(Stage.PublicComment));
+    private static readonly string[] WordsOfElections = ["elect", "election", "elections"];
 
-    public static Offer CloseComment(Stage then) => new("Close public comment", new MeetingCommand.OpenStage(then));
+    public static MeetingAction CloseComment(Stage then) => new("Close public comment", new MeetingCommand.OpenStage(then));
 
-    public static bool AsksInterests(Session session) => session.Business is { AsksRecusals: true, IsForAction: true };
+    /// <summary>The chair asks once, at the meeting's first item for action. A member can still disclose a conflict at any item.</summary>
+    public static bool AsksInterests(Session session) =>
+        session is { Business: { AsksRecusals: true, IsForAction: true }, Rules.IsInformal: false }
+        && !session.Business.Earlier.Values.Any(item => item.Kind is ItemKind.Action or ItemKind.Consent);
 
     /// <summary>Until comment is opened, or the chair goes to a vote on the item without it.</summary>
     public static bool OwesComment(Session session) =>
-        session.Business is { IsForAction: true, Up: { IsCommentHeard: false } up } && !VotesOn(session, up.Item).Any();
+        session is { Business: { IsForAction: true, Up: { IsCommentHeard: false } up }, Rules.IsInformal: false }
+        && !VotesOn(session, up.Item).Any();
+
+    public static NextStep TakingComment(MeetingAction? close) => new NextStep(AskThePublic, close).Or(SpeakerActions.AddSpeaker());
 
     public static NextStep For(Room room, Session session, AgendaItem item)
     {
-        var (business, finish) = (session.Business, Offer.Of(Act.FinishItem, room));
+        var (business, finish) = (session.Business, ItemActions.Finish(room).IfInOrder);
         if (business.Leeway.TakesNominations)
-            return new("Nominations are open. Are there any further nominations?", Offer.Of(Act.CloseNominations, room));
+            return new("Nominations are open. Are there any further nominations?", ItemActions.CloseNominations(room));
         if (business.Up!.Kind == ItemKind.PublicComment)
-            return new("This is the time for public comment. Does anyone wish to speak?", finish);
+            return TakingComment(finish) with { Say = "This is the time for public comment. Does anyone wish to speak?" };
         if (AsksInterests(session))
-            return Interests(session, item);
-        if (!business.IsForAction || !Parliamentarian.VotesOn(session, MotionKind.Main))
-            return WithoutVote(business, finish);
+            return Interests(room);
         if (business.Stage == Stage.PublicComment)
-            return new(AskThePublic, CloseComment(Stage.Motion));
-        if (VotesOn(session, item.Item).Any(done => done.Stands && Decides(session, done)))
-            return new("That completes this item, unless there is another motion.", finish);
-
-        var note = business.Up is { IsPosted: false, IsFound: false }
-            ? "This item is not on the posted agenda. Before acting on it, the body must adopt a finding."
-            : "";
-        if (business.Stage < Stage.PublicComment && OwesComment(session))
+            return TakingComment(business.IsForAction ? CloseComment(Stage.Motion) : finish);
+        if (MayElect(item) && ItemActions.Elect(room) is { } elect)
         {
-            var say = business.IsOnCalendar
-                ? "These items are taken in one motion. Does any member wish to pull one?"
-                : session.Speakers.Speech is not null || business.Stage == Stage.Questions ? "Are there any more questions from members?"
-                : "We will hear the report, and then take questions from members.";
-            return new NextStep(say, OpenComment) { Note = note }.Or(finish);
+            if (!room.OpenElections.IsEmpty)
+                return new("", elect with { Name = "Continue the election" }) { Note = "The election is not finished. Nothing is lost." };
+            return business.Endings.ContainsKey(item.Item)
+                ? new NextStep("That completes the election, unless another office is open.", finish).Or(elect)
+                : new NextStep("We will now hold the election.", elect).Or(finish);
         }
 
-        return new NextStep(business.IsOnCalendar ? "Is there a motion to adopt the consent calendar?" : "Is there a motion?", null)
+        if (!business.IsForAction || !Parliamentarian.VotesOn(session, MotionKind.Main))
         {
-            Note = note.Length > 0 ? note : "Members make motions on their devices. Enter a spoken motion below.",
-        }.Or(OwesComment(session) ? OpenComment : null, finish);
+            return new NextStep("This item needs no vote. Are there any questions?", finish)
+                .Or(business.Up.IsCommentHeard || session.Rules.IsInformal ? null : ItemActions.OpenComment);
+        }
+
+        if (VotesOn(session, item.Item).Any(done => done.Stands && Decides(session, done)))
+            return new("That completes this item, unless there is another motion.", finish);
+        var step = business.Stage < Stage.PublicComment && OwesComment(session) ? Report(room, session) : Motion(room, session, item);
+        var note = business.Up is { IsPosted: false, IsFound: false }
+            ? "This item is not on the posted agenda. Before acting on it, the body must adopt a finding."
+            : step.Note;
+        if (step.AsksForMotion && finish is not null)
+            finish = finish with { Name = "No motion: finish the item" };
+        return step.Or(MotionActions.Make(room, MotionKind.OffAgenda), finish) with { Note = note };
     }
 
-    private static NextStep Interests(Session session, AgendaItem item)
+    private static NextStep Interests(Room room)
     {
-        var recused = session.Roll.Recusals.Values.Select(items => items.GetValueOrDefault(item.Item)?.Name).OfType<string>().ToList();
-        var subject = session.Business.IsOnCalendar ? "any of these items" : "this item";
-        var proceed = new Offer("Continue to the report", new MeetingCommand.OpenStage(Stage.Report));
-        return new($"Does any member have a conflict of interest in {subject}?", proceed)
-        {
-            Note = recused.Count == 0 ? "" : $"Recused: {string.Join("; ", recused)}.",
-        };
+        var next = room.Session!.Business.IsOnCalendar ? "Continue to the calendar" : "Continue to the report";
+        return new NextStep("Does any member have a conflict of interest in any item today? If so, say so, and step out for it.",
+            new(next, new MeetingCommand.OpenStage(Stage.Report))).Or(ItemActions.Recuse(room));
     }
 
-    private static NextStep WithoutVote(Business business, Offer? finish)
+    private static NextStep Report(Room room, Session session)
     {
-        if (business.Stage == Stage.PublicComment)
-            return new(AskThePublic, finish);
-        return new NextStep("This item needs no vote. Are there any questions?", finish)
-            .Or(business.Up!.IsCommentHeard ? null : OpenComment);
+        if (session.Business.IsOnCalendar)
+        {
+            return new NextStep("These items are taken in one motion. Does any member wish to pull one?", ItemActions.OpenComment)
+                .Or(ItemActions.Pull(room));
+        }
+
+        var say = session.Speakers.Speech is not null || session.Business.Stage == Stage.Questions
+            ? "Are there any more questions from members?"
+            : "We will hear the report, and then take questions from members.";
+        return new(say, ItemActions.OpenComment);
     }
+
+    private static NextStep Motion(Room room, Session session, AgendaItem item)
+    {
+        var isAsPresented = NameTaps.ShownMotion(room)?.Words.Text == ReadyWords.AsPresented(item);
+        var say = session.Business.IsOnCalendar ? "Is there a motion to adopt the consent calendar?"
+            : isAsPresented ? $"Is there a motion to approve {item.Text.Title.TrimEnd('.')} as presented?"
+            : "Is there a motion?";
+        return new NextStep(say, null) { Note = "Tap who moves it. Members can also move on their phones.", AsksForMotion = true }
+            .Or(OwesComment(session) ? ItemActions.OpenComment : null);
+    }
+
+    /// <summary>Only which button comes first rests on the title. An election can be held during any item.</summary>
+    private static bool MayElect(AgendaItem item) => item.Text is { Bill: null, Recommends: null, Resolution: null, Proposed: null }
+        && item.Text.Title.Split(' ').Any(word => WordsOfElections.Contains(word.Trim(':', ',', '.'), StringComparer.OrdinalIgnoreCase));
 
     /// <summary>Votes on the item's substance, voided ones too.</summary>
     private static IEnumerable<VoteDone> VotesOn(Session session, int item) => session.Results

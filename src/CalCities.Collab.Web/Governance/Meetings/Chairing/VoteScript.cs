@@ -7,19 +7,23 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The chair's steps from a pending motion to its result.</summary>
 internal static class VoteScript
 {
-    private static readonly Act[] WaysToVote = [Act.OpenRollCall, Act.OpenVoiceVote, Act.OpenHandCount, Act.AskConsent];
-
     public static NextStep Before(Room room, Session session, StatedMotion motion)
     {
         var name = NameOf(session, motion);
         if (!motion.IsTakenUp)
-            return new($"Is there a second to the {name}?", null) { Note = "A member seconds on their device, or you enter it below." };
-        var ways = WaysToVote.Select(act => Offer.Of(act, room)).ToList();
+        {
+            return new NextStep($"Is there a second to the {name}?", null)
+            {
+                Note = "Tap who seconds. Members can also second on their phones.",
+            }.Or(MotionActions.WithoutSecond(room).Take(1));
+        }
+
+        var ways = VoteActions.Ways(room).Where(way => way.Against is null).ToList();
         if (session.Business is { Stage: Stage.PublicComment })
-            return new NextStep(ItemScript.AskThePublic, ItemScript.CloseComment(Stage.Debate)).Or(ways);
+            return ItemScript.TakingComment(ItemScript.CloseComment(Stage.Debate)).Or(ways.Take(1));
         if (ItemScript.OwesComment(session) && motion.Kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute)
         {
-            return new NextStep($"Before we vote on the {name}, we will take public comment.", ItemScript.OpenComment)
+            return new NextStep($"Before we vote on the {name}, we will take public comment.", ItemActions.OpenComment)
             {
                 Note = Moves.CommentNotHeard,
             }.Or(ways);
@@ -27,23 +31,26 @@ internal static class VoteScript
 
         var isDebatable = Parliamentarian.RulesOf(session)[motion.Kind].Debatable && !motion.IsDebateClosed;
         var say = isDebatable ? $"Is there any discussion on the {name}? If not, we will vote." : $"We will now vote on the {name}.";
-        return new NextStep(say, ways[0]) { Note = room.Needs.Of(session) is { } needs ? $"It needs {needs.Words}." : "" }.Or(ways[1..]);
+        return new NextStep(say, ways.FirstOrDefault()) { Note = MotionNeeds.Sentence(session) }.Or(ways.Skip(1));
     }
 
     public static NextStep While(Room room, Session session, BallotBox vote)
     {
         if (session.HasLostQuorumInVote)
-            return new("We have lost our quorum, so the vote is paused.", null) { Note = "Wait for members to return, or void the vote." };
-        var (name, against) = (NameOf(session, session.Top!), room.Against(Act.CloseVote)?.Sentence);
-        var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
+        {
+            return new NextStep("We have lost our quorum, so the vote is paused.", null) { Note = "It goes on when members return." }
+                .Or(VoteActions.Abandon(room));
+        }
+
+        var (name, close) = (NameOf(session, session.Top!), VoteActions.Close(room, vote));
         var step = vote.Method switch
         {
             VoteMethod.RollCall => WithDemand(room, vote, RollCall(room, Question(room.Plan, session), close)),
             VoteMethod.HandCount => Hands(vote, close),
-            VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
-            _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
+            VoteMethod.UnanimousConsent => Consent(room, name, vote, close).Or(VoteActions.Objection(room, vote)),
+            _ => new NextStep($"All in favor of the {name}, say aye. All opposed, say no.", null).Or(VoteActions.OfVoice(vote)),
         };
-        return against is null || step.Next is null ? step : step with { Note = against };
+        return room.Against(Act.CloseVote) is { } against ? step with { Note = against.Sentence } : step;
     }
 
     /// <summary>"The amendment is adopted, 20 to 11."</summary>
@@ -80,7 +87,7 @@ internal static class VoteScript
 
     private static int NotAdopted(VoteDone done) => done.Apart.Count(apart => apart.Why.Outcome != VoteOutcome.Adopted);
 
-    private static NextStep RollCall(Room room, string question, Offer close)
+    private static NextStep RollCall(Room room, string question, MeetingAction close)
     {
         var awaited = SharedTally.Of(room.View).Awaited;
         if (awaited == 0 && SharedTally.Of(room.View).Why is { Outcome: VoteOutcome.NoQuorum, Count.Unreachable: > 0 })
@@ -93,30 +100,22 @@ internal static class VoteScript
 
         if (awaited == 0)
             return new("Does anyone wish to change their vote?", close) { Note = "Everyone is accounted for." };
-        return new($"The question is on the {question}. Please vote yes, no or abstain.", close with { IsWaiting = true })
+        return new NextStep($"The question is on the {question}. Please vote yes, no or abstain.", close with { IsWaiting = true })
         {
             Note = awaited == 1 && room.OwesBallot
                 ? "Only your own vote is missing."
                 : $"Waiting for {Plural.Of(awaited, "member")}.",
-        };
+        }.Or(awaited < room.Session!.Attending ? VoteActions.RecordSilent(room) : null);
     }
 
-    /// <summary>
-    /// The count is part of the button's name, so a press just after it changed is stopped like any other. A press made before any
-    /// count was shown must not close on one that arrives meanwhile.
-    /// </summary>
-    private static NextStep Hands(BallotBox vote, Offer close)
+    /// <summary>The count is part of the closing button's name, so a press just after it changed is stopped like any other.</summary>
+    private static NextStep Hands(BallotBox vote, MeetingAction close)
     {
         const string Say = "All in favor, raise your hand. All opposed? Any abstentions?";
-        if (vote.Hands is { } hands)
-            return new(Say, close with { Label = $"{close.Label}: {MeetingWords.Of(hands)}" });
-        return new(Say, close with { IsWaiting = true, Objection = MeetingRefusals.HandsMissing.Sentence })
-        {
-            Note = "Enter the count below.",
-        };
+        return vote.Hands is null ? new(Say, VoteActions.Count(vote)) : new NextStep(Say, close).Or(VoteActions.Count(vote));
     }
 
-    private static NextStep Consent(Room room, string name, BallotBox vote, Offer close)
+    private static NextStep Consent(Room room, string name, BallotBox vote, MeetingAction close)
     {
         var say = $"Is there any objection to adopting the {name}?";
         if (vote.WaitsSince is null)

@@ -17,6 +17,9 @@ public sealed record AgendaDebate(
     /// <summary>This is the Board's agenda, and its committee has voted on the bill.</summary>
     public bool IsOfCommittee { get; init; }
 
+    /// <summary>How many members hold each stance. Null without any, and for whoever may not read the thread.</summary>
+    public string? Stances { get; init; }
+
     public string Address => FormattableString.Invariant($"/threads/{Thread}#motion-{Proposal}");
 
     /// <summary>Whether the thread is open to someone of this standing; null is the public.</summary>
@@ -37,6 +40,15 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     public AgendaDebate? Of(DebatedMotion motion) =>
         All.FirstOrDefault(debate => debate.Thread == motion.Thread && debate.Proposal == motion.Proposal);
 
+    /// <summary>Where the group's own discussion of an item stood.</summary>
+    public string? StancesOn(AgendaItem item) =>
+        item.Text.Motions().Select(Of).Concat(WaitingOn(item)).Select(debate => debate?.Stances).FirstOrDefault(words => words is not null);
+
+    /// <summary>Without what only a thread's readers may know.</summary>
+    public AgendaDebates For(Standing standing) => All.All(debate => debate.Stances is null || debate.MayBeReadBy(standing))
+        ? this
+        : this with { All = [.. All.Select(debate => debate.MayBeReadBy(standing) ? debate : debate with { Stances = null })] };
+
     /// <summary>The committees' debates on the bill of a Board's item.</summary>
     public IEnumerable<AgendaDebate> OfCommittees(AgendaItem item) =>
         All.Where(debate => debate.IsOfCommittee && debate.Bill == item.Text.Bill);
@@ -52,7 +64,18 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     {
         var reading = new DebateReading(topics, cancel);
         var reports = await CommitteeReport.Read(reading, (await reading.Meeting(meeting)).Plan);
-        return await Read(topics, queries, meeting, cancel) with { Reports = reports };
+        var debates = await Read(topics, queries, meeting, cancel);
+        List<AgendaDebate> counted = [];
+        foreach (var debate in debates.All)
+            counted.Add(debate with { Stances = StancesOf(await reading.Thread(debate.Thread)) });
+        return new([.. counted]) { Reports = reports };
+    }
+
+    private static string? StancesOf(ThreadView thread)
+    {
+        var counts = new[] { Stance.For, Stance.IfAmended, Stance.Against }.Where(stance => thread.Count(stance) > 0)
+            .Select(stance => FormattableString.Invariant($"{thread.Count(stance)} {StanceWords.Of(stance).ToLowerInvariant()}"));
+        return string.Join(", ", counts) is { Length: > 0 } words ? words : null;
     }
 
     /// <summary>Briefs come from the threads themselves, so one that was withdrawn is gone even while an index lags.</summary>

@@ -38,6 +38,20 @@ public sealed class MotionDraft
 
     public PolicyDraft Policy { get; } = new();
 
+    public SpokenAmendment Spoken { get; } = new();
+
+    /// <summary>A resolution is amended line by line, and a policy in its own words.</summary>
+    public bool CanBeSpoken => Amends is { Words: { Resolution: null, Policy: null } };
+
+    /// <summary>It adds or strikes words, and keeps the rest of the pending motion.</summary>
+    public bool IsSpoken => CanBeSpoken && Spoken.By != AmendBy.Replacing;
+
+    /// <summary>The group or meeting that a motion to refer or postpone names.</summary>
+    public string Destination { get; set; } = "";
+
+    /// <summary>The other items that a main motion decides.</summary>
+    public ISet<int> AlsoOn { get; } = new SortedSet<int>();
+
     /// <summary>The motion that it amends, as the writer saw it; null for a new motion.</summary>
     public StatedMotion? Amends { get; private set; }
 
@@ -49,11 +63,12 @@ public sealed class MotionDraft
     /// <summary>The line of the resolution that is being edited; 0 for none.</summary>
     public int Line { get; set; }
 
-    /// <summary>Begins as the pending motion, with its words and its effect.</summary>
-    public static MotionDraft Amending(StatedMotion motion)
+    /// <summary>An amendment begins as the pending motion, with its words and its effect.</summary>
+    public static MotionDraft For(MotionKind kind, Session session)
     {
-        var draft = new MotionDraft();
-        draft.StartFrom(motion);
+        var draft = new MotionDraft { Text = kind == MotionKind.LimitDebate ? "Each member speaks once more, for one minute at most" : "" };
+        if (kind == MotionKind.Amend && session.Top is { } pending)
+            draft.StartFrom(pending);
         return draft;
     }
 
@@ -91,6 +106,16 @@ public sealed class MotionDraft
     public string Reading(ResolutionText resolution, int line) =>
         edits.GetValueOrDefault(line) ?? Earlier(resolution).Find(line) ?? resolution.Text.Split('\n').ElementAtOrDefault(line - 1) ?? "";
 
+    public void Cite(ParagraphAddress address)
+    {
+        if (IsSpoken)
+            Spoken.Added = With(Spoken.Added);
+        else
+            Text = With(Text);
+
+        string With(string text) => ParagraphAddress.In(text).Contains(address) ? text : $"{text} (see {address})".Trim();
+    }
+
     public void Edit(int line, string words) => edits[line] = words;
 
     /// <summary>The writer has seen the motion as it reads now, and keeps what they typed.</summary>
@@ -116,21 +141,27 @@ public sealed class MotionDraft
     }
 
     /// <summary>The words to send; null after telling the form what is missing.</summary>
-    public MotionWords? Checked(Room room, MotionKind kind, Sending form, string idPrefix = "")
+    public MotionWords? Checked(Room room, MotionKind kind, Sending form)
     {
         var (words, effects) = (WordsFor(room, kind, Condition, Text), Effects(room, kind));
         if (IsOutdated(room.Session!))
             form.Refuse(Outdated);
+        else if (IsSpoken && Spoken.Fault(Amends!.Words) is { } notStruck)
+            form.Refuse(notStruck, "struck");
+        else if (IsSpoken && words == Amends!.Words)
+            form.Refuse(Spoken.By == AmendBy.Adding ? "Type the words to add." : NothingChanged, "added");
+        else if (IsSpoken)
+            return words;
         else if (kind == MotionKind.Main && room.Session!.Business.IsOnCalendar)
             form.Refuse(MeetingRefusals.CalendarAsItIs.Sentence);
         else if (!effects.IsEmpty && !effects.Any(effect => effect.Value == Effect))
-            form.Refuse(EffectMissing, $"{idPrefix}effect");
+            form.Refuse(EffectMissing, "effect");
         else if (Verdict is not null && room.Item?.Text.Resolution is { } resolution && Changes(resolution, typedLine: null) is null)
             form.Refuse(ResolutionMotionRules.BadChange);
         else if (Policy.Fault(Text) is var (sentence, isAboutText))
-            form.Refuse(sentence, idPrefix + (isAboutText ? "words" : "policy"));
+            form.Refuse(sentence, isAboutText ? "words" : "policy");
         else if (words == Amends?.Words)
-            form.Refuse(NothingChanged, idPrefix + Verdict switch { null => "words", Voting.Verdict.Approve => "line", _ => "effect" });
+            form.Refuse(NothingChanged, Verdict switch { null => "words", Voting.Verdict.Approve => "line", _ => "effect" });
         else
             return words;
         return null;
@@ -139,6 +170,12 @@ public sealed class MotionDraft
     /// <summary>With the chosen effect and these texts, which may be ahead of the draft's own while someone types.</summary>
     public MotionWords WordsFor(Room room, MotionKind kind, string condition, string text, string? typedLine = null)
     {
+        if (IsSpoken)
+        {
+            (condition, text) = Spoken.Apply(Amends!.Words);
+            return OperativeWords.Of(room.Item?.Text, Amends.Words with { Condition = condition, Text = text });
+        }
+
         var words = Policy.WordsWith(text) ?? new MotionWords(null, "", PlainText.Line(text));
         if (words.Policy is not null || Effects(room, kind).IsEmpty)
             return words;

@@ -1,29 +1,52 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>What was said here that a motion needs, where the bylaws ask more for it than for others. It holds until the motion is decided, whatever is voted on or goes wrong before.</summary>
-/// <param name="changed">Draws the page anew: the question stands on it more than once.</param>
-public sealed class MotionNeeds(Action? changed = null)
+/// <summary>What the pending motion needs, where the bylaws ask more for it than for others.</summary>
+internal static class MotionNeeds
 {
-    private readonly Dictionary<int, Threshold> said = [];
-
-    public static bool MayBeSaidOf(Session session, StatedMotion motion) => Parliamentarian.Disposes(session, motion.Kind);
-
     /// <summary>
-    /// What the motion that is voted on next needs; null: the body's rule. Where nobody said it here, as in its last vote, which was void or decided nothing; where
-    /// nothing was said of a substitute at all, as the motion in whose place it would stand.
+    /// What its last vote needed, which was void or decided nothing. A substitute needs what the motion under it did. Null for the body's
+    /// own rule.
     /// </summary>
-    public Threshold? Of(Session session) =>
-        session.Top is { } top && MayBeSaidOf(session, top) && BallotMeasureRule.Needed(session) is null
-        && session.Business.Motions.Reverse().Where(motion => MayBeSaidOf(session, motion)).Select(motion => SaidOf(session, motion.Motion)).FirstOrDefault(known => known is not null) is { } needed && needed != session.Rules.Main ? needed : null;
-
-    public void Say(int motion, Threshold needed)
+    public static Threshold? Of(Session session)
     {
-        said[motion] = needed;
-        changed?.Invoke();
+        if (!CanBeChosen(session))
+            return null;
+        var earlier = session.Business.Motions.Reverse().Where(motion => Parliamentarian.Disposes(session, motion.Kind))
+            .Select(motion => session.Results
+                .LastOrDefault(done => done.Motion.Motion == motion.Motion && !BallotMeasureRule.WasApplied(done.Vote.Rule)))
+            .FirstOrDefault(done => done is not null)?.Vote.Rule.Threshold;
+        return earlier == session.Rules.Main ? null : earlier;
     }
 
-    private Threshold? SaidOf(Session session, int motion) => said.GetValueOrDefault(motion) ?? session.Results
-        .LastOrDefault(done => done.Motion.Motion == motion && !BallotMeasureRule.WasApplied(done.Vote.Rule))?.Vote.Rule.Threshold;
+    /// <summary>For the chair's bar; empty for the body's own rule.</summary>
+    public static string Sentence(Session session)
+    {
+        if (Parliamentarian.Disposes(session, session.Top!.Kind) && Parliamentarian.ForBylaws(session) is { } share)
+            return $"It amends the bylaws, so it needs {share.Words}.";
+        if (BallotMeasureRule.Needed(session) is { } forBallot)
+            return $"It is a position on a ballot measure, so it needs {forBallot.Words}.";
+        return Of(session) is { } needs ? $"It needs {needs.Words}." : "";
+    }
+
+    /// <summary>Null where the rules leave no choice.</summary>
+    public static ActionField? Field(Session session)
+    {
+        if (!CanBeChosen(session) || Parliamentarian.ForBylaws(session) is not null || Choices(session) is not [_, _, ..] choices)
+            return null;
+        var field = ActionField.OneOf("This motion needs", Enumerable.Range(0, choices.Length),
+            at => at == 0 ? $"{choices[0].Words} (the body’s rule)" : choices[at].Words);
+        return field with { Initial = ActionField.ValueOf(choices.IndexOf(Of(session) ?? session.Rules.Main)) };
+    }
+
+    /// <summary>What an answer to <see cref="Field"/> means.</summary>
+    public static Threshold? Chosen(Session session, int answer) => answer == 0 ? null : Choices(session)[answer];
+
+    private static bool CanBeChosen(Session session) =>
+        session.Top is { } top && Parliamentarian.Disposes(session, top.Kind) && BallotMeasureRule.Needed(session) is null;
+
+    private static ImmutableArray<Threshold> Choices(Session session) =>
+        [.. session.Rules.Main.Beyond().Prepend(session.Rules.Main).Append(Of(session) ?? session.Rules.Main).Distinct()];
 }

@@ -9,34 +9,24 @@ internal static class SeatSearch
     private static readonly Memo<Roll, Entry[]> ByCity = new();
 
     /// <summary>All who match what is typed. Those whose city begins with it come first, then whoever spoke last.</summary>
-    public static IEnumerable<MeetingSeat> Offered(Session session, string typed, MemberId? except)
+    public static IEnumerable<MeetingSeat> Offered(Session session, string typed)
     {
         var likely = Likely(session).Distinct().ToList();
         var start = SearchText.Of(typed).TrimEnd();
-        return Matching(session, typed, except)
+        return Matching(session, typed)
             .OrderByDescending(entry => entry.City.StartsWith(start, StringComparison.Ordinal))
             .ThenBy(entry => likely.IndexOf(entry.Seat.Holder) is >= 0 and var place ? place : likely.Count)
             .Select(entry => entry.Seat);
     }
 
     /// <summary>The only match, or the only one whose whole name or city was typed; null if that leaves a doubt.</summary>
-    public static MeetingSeat? Single(Session session, string typed, MemberId? except)
+    public static MeetingSeat? Single(Session session, string typed)
     {
         if (SearchText.Words(typed).Length == 0)
             return null;
-        var (matches, whole) = (Matching(session, typed, except).ToList(), SearchText.Of(typed));
+        var (matches, whole) = (Matching(session, typed).ToList(), SearchText.Of(typed));
         var candidates = matches.Count == 1 ? matches : matches.FindAll(entry => entry.Name == whole || entry.City == whole);
         return candidates is [var only] ? only.Seat : null;
-    }
-
-    /// <summary>A name in three parts, so that its city can stand out. Without a city it is all in the middle.</summary>
-    public static (string Before, string City, string After) AroundCity(string name, string? city)
-    {
-        if (city is null)
-            return ("", name, "");
-        if (name.EndsWith(city, StringComparison.Ordinal))
-            return (name[..^city.Length], city, "");
-        return name.StartsWith(city, StringComparison.Ordinal) ? ("", city, name[city.Length..]) : ("", name, "");
     }
 
     /// <summary>Who has the floor, who had it last, who waits for it, and who made the last motion that was voted on.</summary>
@@ -51,11 +41,11 @@ internal static class SeatSearch
         return seats.OfType<MemberId>();
     }
 
-    private static IEnumerable<Entry> Matching(Session session, string typed, MemberId? except)
+    private static IEnumerable<Entry> Matching(Session session, string typed)
     {
         var wanted = SearchText.Fragments(SearchText.Words(typed)).ToList();
         return from entry in ByCity.Get(session.Roll, Sorted)
-               where entry.Seat.Holder != except && session.TakesPart(entry.Seat)
+               where session.TakesPart(entry.Seat)
                where wanted.TrueForAll(either => either.Any(fragment => entry.Name.Contains(fragment, StringComparison.Ordinal)))
                select entry;
     }

@@ -26,13 +26,8 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
 
     public bool IsRefused { get; init; }
 
-    /// <summary>The city, which the roll is ordered by, and the rest of the name.</summary>
-    public (string City, string Office) Parts => (Name.IndexOf(" (", StringComparison.Ordinal), Name.LastIndexOf(',')) switch
-    {
-        ( > 0 and var bracket, _) when Name[^1] == ')' => (Name[..bracket], Name[(bracket + 2)..^1]),
-        (_, > 0 and var comma) => (Name[(comma + 1)..].Trim(), Name[..comma]),
-        _ => (Name, ""),
-    };
+    /// <summary>Its vote and its note, as the row says them.</summary>
+    public string Status => Choice is { } cast ? $"{MeetingWords.Of(cast)}{(Note.Length > 0 ? ", " : "")}{Note}" : Note;
 
     /// <summary>Entered: what this page entered for the seat, which is all it knows of a ballot while the tally is hidden.</summary>
     public static CallRow Of(Room room, MeetingSeat seat, bool isAwaited, Choice? entered)
@@ -47,11 +42,11 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
         if (isAwaited && vote.Unanswered.Contains(holder))
             return row with { State = CallState.SecondCall, Note = "second call" };
         if (isAwaited)
-            return row with { State = CallState.FirstCall };
+            return row with { State = CallState.FirstCall, Note = seat.IsRemote && !room.IsConnected(seat) ? "offline" : "" };
         if (ballot is { IsEntered: true })
             return row with { State = CallState.Entered, Choice = ballot.Choice };
         if (ballot is not null)
-            return row with { Choice = ballot.Choice, Note = seat.Occupant == room.Me ? "your vote" : "own device" };
+            return row with { Choice = ballot.Choice, Note = seat.Occupant == room.Me ? "your vote" : "phone" };
         if (vote.Silent.TryGetValue(holder.Value, out var silence))
             return row with { Note = silence == Silence.NotVoting ? "not voting" : "unreachable" };
         if (room.View.IsCut && entered is not null)

@@ -12,8 +12,8 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 public sealed partial class CallingRoll : ScriptComponent
 {
-    /// <summary>Three columns of names on a laptop. A longer roll scrolls, and has a search.</summary>
-    private const int InSight = 45;
+    /// <summary>The names that fit on a laptop. A longer roll scrolls, and has a search.</summary>
+    internal const int InSight = 45;
 
     private static readonly Refusal OwnVoteStays = new("OwnVoteStays", "Your own vote can only be changed. Enter the right one.");
 
@@ -30,6 +30,9 @@ public sealed partial class CallingRoll : ScriptComponent
     [Parameter, EditorRequired] public required Room Room { get; set; }
 
     private BallotBox? Called => Room.RollCallToEnter;
+
+    /// <summary>A clerk begins at the first name. A chair, whose members may all vote on their phones, begins with a tap on one.</summary>
+    internal static bool BeginsAtOnce(Room room) => room.RollCallToEnter is { } vote && (room.IsClerk || vote.TakenOnPaper is not null);
 
     /// <summary>How many of the first entries are answered, with yes or no. The browser sends the rest again.</summary>
     [JSInvokable]
@@ -61,8 +64,6 @@ public sealed partial class CallingRoll : ScriptComponent
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (!Room.IsClerk && !Room.CallsRoll && Called is null)
-            return;
         try
         {
             await StartScript("./roll-call.js", "start", root, new { topic = Room.View.Meeting.Stream.ToString() });
@@ -74,8 +75,11 @@ public sealed partial class CallingRoll : ScriptComponent
         }
     }
 
-    private static CalledAnswer[] Silences(BallotBox vote) =>
-        vote.TakenOnPaper is null ? [CalledAnswer.NoAnswer, CalledAnswer.NotVoting, CalledAnswer.Unreachable] : [CalledAnswer.NotVoting];
+    private static CalledAnswer[] AnswersIn(BallotBox vote) =>
+    [
+        CalledAnswer.Yes, CalledAnswer.No, CalledAnswer.Abstain,
+        vote.TakenOnPaper is null ? CalledAnswer.NoAnswer : CalledAnswer.NotVoting,
+    ];
 
     private async Task<bool> Answer(RollEntry entry)
     {
@@ -116,7 +120,7 @@ public sealed partial class CallingRoll : ScriptComponent
     {
         var awaited = Room.View.Awaited.ToHashSet();
         var missed = refused.Where(one => one.Entry.Vote == vote.Vote).ToDictionary(one => one.Entry.Holder, one => one.Entry.Words);
-        return [.. SharedRoll.Of(Room).Blocks.SelectMany(block => block.Rows).Select(RowOf)];
+        return [.. SharedRoll.Of(Room).Seats.Select(RowOf)];
 
         CallRow RowOf(MeetingSeat seat)
         {
@@ -125,14 +129,6 @@ public sealed partial class CallingRoll : ScriptComponent
             row = row with { Answered = lastAnswered.GetValueOrDefault(key) };
             return missed.TryGetValue(seat.Holder, out var words) ? row with { IsRefused = true, Note = $"{words} not recorded" } : row;
         }
-    }
-
-    private string About(StatedMotion motion)
-    {
-        var kind = MeetingWords.Of(motion.Kind, Room.Session!.Rules);
-        if (!motion.Covers.IsEmpty)
-            return "Consent calendar";
-        return Room.Item is null ? kind : $"{Room.Subject} · {kind}";
     }
 
     private string Named(IEnumerable<RollEntry> entries) =>

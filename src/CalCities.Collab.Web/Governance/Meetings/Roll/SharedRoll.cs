@@ -50,6 +50,8 @@ internal sealed class SharedRoll
     /// <summary>Every seat as the roll is called. Nobody who comes or goes changes the order.</summary>
     public ImmutableArray<Block<MeetingSeat>> Blocks { get; }
 
+    public IEnumerable<MeetingSeat> Seats => Blocks.SelectMany(block => block.Rows);
+
     public ImmutableArray<(string Name, int Present, int Seats)> Divisions { get; }
 
     /// <summary>Only of a room whose roll was opened.</summary>

@@ -1,5 +1,5 @@
-// The cursor and keys of the clerk's grid (CallingRoll). A key is bound here, at once, to the row under the cursor and the vote on the
-// screen. Only the clerk moves the cursor: nothing that the hub sends does, so no key can land on another name than she meant.
+// The cursor and keys of a roll call on the stage (CallingRoll). A key is bound here, at once, to the row under the cursor and the vote on
+// the screen. Only the clerk moves the cursor: nothing that the hub sends does, so no key can land on another name than she meant.
 import { entryQueue } from './roll-entries.js';
 import { pageIsShown } from './circuit.js';
 import { newId } from './press-queue.js';
@@ -87,7 +87,7 @@ export function start(root, owner, { topic }) {
 
     function enter(row, answer) {
         if (!row) {
-            said = 'No name is selected, so nothing was entered. Press a name, or Home.';
+            said = 'No name is selected, so nothing was entered. Tap a name, or press Home.';
             return;
         }
         beginRound();
@@ -117,7 +117,7 @@ export function start(root, owner, { topic }) {
         const from = row.getBoundingClientRect();
         const away = other => {
             const to = other.getBoundingClientRect();
-            return (to.x - from.x) * side > 1 ? Math.hypot(to.x - from.x, to.y - from.y) : Infinity;
+            return to.width && (to.x - from.x) * side > 1 ? Math.hypot(to.x - from.x, to.y - from.y) : Infinity;
         };
         return rows().reduce((best, other) => away(other) < away(best) ? other : best, row);
     }
@@ -135,7 +135,7 @@ export function start(root, owner, { topic }) {
         if (ctrlKey || metaKey || altKey) return letter === 'z' && !altKey && once(undo);
         if (key.startsWith('Arrow')) return () => arrow(key);
         if (key === 'Home') return goToFirst;
-        if (key === ' ') return !target.closest('.tools') && (() => cursor && goOn());
+        if (key === ' ') return !target.closest('.prompt') && (() => cursor && goOn());
         if (letter === 'u' || key === 'Backspace') return once(undo);
         return Object.hasOwn(byKey, letter) && once(() => enter(cursor, byKey[letter]));
     }
@@ -154,9 +154,9 @@ export function start(root, owner, { topic }) {
     function onPress({ target }) {
         if (!grid?.contains(target) || target.matches('input')) return;
         const row = target.closest('[data-seat]'), button = target.closest('button');
-        if (button?.matches('[data-undo]')) undo();
-        else if (button) enter(row ?? cursor, button.dataset.answer);
-        else if (row) moveTo(row);
+        if (row) moveTo(row);
+        else if (button?.matches('[data-undo]')) undo();
+        else if (button) enter(cursor, button.dataset.answer);
         else return;
         focus({ scroll: !row });
         draw();
@@ -179,11 +179,11 @@ export function start(root, owner, { topic }) {
         if (!grid) return;
         for (const entry of queue.waiting) if (entry.vote === Number(grid.dataset.vote)) unanswered.set(entry.seat, entry);
         grid.querySelector('fieldset').disabled = false;
+        if (!('begins' in grid.dataset)) return moveTo(null);
+
         goToFirst();
         Promise.resolve(pageIsShown).then(() => {
-            if (!grid || document.activeElement.matches('input, select, textarea')) return;
-            focus({ scroll: false });
-            grid.scrollIntoView({ block: 'start' });
+            if (grid && !document.activeElement.matches('input, select, textarea, .mud-dialog *')) focus({ scroll: true });
         });
     }
 
@@ -207,19 +207,17 @@ export function start(root, owner, { topic }) {
 
     function draw() {
         if (!grid) return;
-        for (const button of grid.querySelectorAll('[data-seat] button')) {
-            const entry = unanswered.get(button.parentElement.dataset.seat);
-            button.toggleAttribute('data-sending', Boolean(entry) && !entry.removes && entry.answer === button.dataset.answer);
-        }
+        for (const row of rows()) row.toggleAttribute('data-sending', unanswered.has(row.dataset.seat));
+        grid.toggleAttribute('data-entered', undoable.length > 0);
         const waiting = queue.waiting.length, stalled = waiting && queue.isStalled;
         write('last', stalled ? `${said} Waiting to be sent: ${waiting}. Keep this page open.` : said);
         write('now', cursorInWords());
     }
 
     function cursorInWords() {
-        if (!cursor) return rows().some(needsCall) ? 'No name is selected. Press a name, or Home.' : 'Everyone has been called.';
+        if (!cursor) return rows().some(needsCall) ? 'Tap a name to enter a spoken vote.' : 'Everyone has been called.';
         const { name } = cursor.dataset;
-        return needsCall(cursor) ? `Now calling: ${name}` : `${name} needs no entry. Space goes on.`;
+        return needsCall(cursor) ? `Now calling: ${name}` : `Selected: ${name}`;
     }
 
     function write(part, words) {
