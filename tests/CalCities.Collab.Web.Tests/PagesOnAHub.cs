@@ -43,7 +43,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
         ComponentFactories.AddStub<Meetings.KeptBallot>();
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
-        ComponentFactories.Add<Shell.MudBlazorFiles>(() => new WithoutMudBlazor { OnLoaded = default });
+        ComponentFactories.Add<Shell.MudBlazorFiles>(() => new WithoutMudBlazor());
         Exchange(Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

@@ -1,4 +1,3 @@
-using CalCities.Collab.Meetings;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
 using static Microsoft.Playwright.Assertions;

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
-using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
 

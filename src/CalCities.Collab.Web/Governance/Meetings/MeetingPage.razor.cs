@@ -3,7 +3,6 @@ using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
-using CalCities.Collab.Members;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Meetings;
