@@ -104,7 +104,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
 
         await Steps("I am in the room", "Call to order", "Next: 1.", "Next speaker:");
         await Shows(chair, ".practice", "our new library");
-        await Steps("Finish the item", "Next:", "Continue to the report", "Open public comment", "Close public comment");
+        await Steps("Finish the item", "Next:", "Continue to the calendar", "Open public comment", "Close public comment");
         await Steps("Open the roll call");
         await Vote();
         await Steps("Finish the item", "Next: 4.", "Next speaker:");

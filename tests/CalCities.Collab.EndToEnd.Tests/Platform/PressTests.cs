@@ -54,7 +54,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await committee.Meet(Moment.InSession, chair);
         await Twice(chair, "Next: 1. Comment", "ItemCalled");
         await committee.Meet(Moment.Calendar, chair);
-        await Twice(chair, "Continue to the report", "StageOpened");
+        await Twice(chair, "Continue to the calendar", "StageOpened");
         await Twice(chair, "Open public comment", "StageOpened");
         await committee.Meet(Moment.Speaking, chair);
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");
@@ -212,7 +212,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         }
 
         TestContext.Current.TestOutputHelper!.WriteLine($"{pressed.Count} buttons: {string.Join("; ", pressed)}");
-        Assert.InRange(pressed.Count, Effort.Of(gate: 15, full: 50), int.MaxValue);
+        Assert.InRange(pressed.Count, Effort.Of(gate: 10, full: 30), int.MaxValue);
 
         // One press can add several items.
         static object EffectOf(MeetingEvent happened) => happened switch

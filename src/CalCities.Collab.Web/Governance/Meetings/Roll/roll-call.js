@@ -17,6 +17,9 @@ export function start(root, owner, { topic }) {
     const queue = entryQueue(owner, topic, draw), listening = new AbortController();
     let grid, cursor, said;
 
+    // From the start of a roll call until the clerk's first key or press.
+    let isFocusDue = false;
+
     // The names that the cursor stops at, fixed when she starts down the list. One who votes by phone after that is still a stop.
     let round;
 
@@ -176,6 +179,7 @@ export function start(root, owner, { topic }) {
         [cursor, round, said, undoable.length] = [null, null, '', 0];
         neededAt.clear();
         unanswered.clear();
+        isFocusDue = false;
         if (!grid) return;
         for (const entry of queue.waiting) if (entry.vote === Number(grid.dataset.vote)) unanswered.set(entry.seat, entry);
         grid.querySelector('fieldset').disabled = false;
@@ -183,8 +187,14 @@ export function start(root, owner, { topic }) {
 
         goToFirst();
         Promise.resolve(pageIsShown).then(() => {
+            isFocusDue = true;
             if (grid && !document.activeElement.matches('input, select, textarea, .mud-dialog *')) focus({ scroll: true });
         });
+    }
+
+    /** The dialog that opened the vote closes a moment later, and hands the focus to its opener or to nothing. */
+    function reclaimFocus() {
+        if (isFocusDue && grid && document.activeElement.matches('body, [aria-haspopup]')) focus({ scroll: true });
     }
 
     /** The hub has drawn: another vote, or rows that say something else. */
@@ -229,7 +239,12 @@ export function start(root, owner, { topic }) {
     drawn.observe(root, { subtree: true, childList: true, attributeFilter: ['data-state', 'data-answered'] });
     for (const [type, listener] of Object.entries({ keydown: onKey, click: onPress, input: onSearch }))
         root.addEventListener(type, listener, { signal: listening.signal });
+    const dialogs = new MutationObserver(reclaimFocus);
+    dialogs.observe(document.body, { subtree: true, childList: true });
+    document.addEventListener('focusin', reclaimFocus, { signal: listening.signal });
+    for (const type of ['keydown', 'pointerdown', 'click'])
+        document.addEventListener(type, () => { isFocusDue = false; }, { capture: true, signal: listening.signal });
     look();
-    root.leave = () => { queue.stop(); drawn.disconnect(); listening.abort(); };
+    root.leave = () => { queue.stop(); drawn.disconnect(); dialogs.disconnect(); listening.abort(); };
     return { stop: root.leave };
 }
