@@ -71,6 +71,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await Press("Return", "Recorded: No. Receipt");
         Assert.Contains(await committee.News(), happened => happened is MeetingEvent.Voted { Choice: Choice.No });
         await Press("shift+2", "heading level 2");
+        await Press("p", "Rates.");
         await orca.Press("p");
         Assert.Matches(@"^\W*removed:\W*Keep\W+added:\W*Lower\W+the rates", await Said("the rates"));
 
