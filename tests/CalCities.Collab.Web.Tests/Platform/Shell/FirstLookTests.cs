@@ -52,7 +52,8 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
 
     [Theory]
     [InlineData("/groups", "first-look", "_framework/blazor",
-        "presses", "rows", "shell", "menus", "downloads", "drafts", "limits", "paste", "unread", "clock", "tab-title", "pause")]
+        "presses", "rows", "shell", "menus", "downloads", "drafts", "limits", "paste", "unread", "clock", "tab-title", "pause",
+        "translation")]
     [InlineData("/me", "shell", "menus", "downloads", "drafts", "limits", "paste", "signin", "unread")]
     [InlineData("/welcome", "shell", "menus", "downloads", "drafts", "limits", "paste", "unread")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
