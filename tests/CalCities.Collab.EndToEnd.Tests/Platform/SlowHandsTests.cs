@@ -119,6 +119,24 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync("You pressed twice");
     }
 
+    [Theory]
+    [InlineData("aria-expanded", 250, 1)]
+    [InlineData("aria-expanded", 500, 2)]
+    [InlineData("title", 500, 1)]
+    public async Task Only_a_harmless_press_can_be_repeated_as_soon_as_a_double_click_is_over(string attribute, int after, int counted)
+    {
+        await using var member = await BeforeTwoButtons();
+        await member.Page.EvaluateAsync("name => trial.firstChild.setAttribute(name, 'false')", attribute);
+        await Settle(member.Page);
+        await member.Page.EvaluateAsync("() => { performance.now = () => pressedAt; }");
+
+        await member.Page.Mouse.ClickAsync(400, 100);
+        await member.Page.EvaluateAsync("after => pressedAt += after", after);
+        await member.Page.Mouse.ClickAsync(400, 100);
+
+        Assert.Equal(counted, await member.Page.EvaluateAsync<int>("taken.length"));
+    }
+
     [Fact]
     public async Task A_press_right_after_scrolling_counts()
     {

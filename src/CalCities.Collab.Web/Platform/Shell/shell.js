@@ -1,15 +1,16 @@
 // The shell's own script: which presses count, and what the connection is doing. No page needs it to be read.
 
-// A press acts on what the person saw. It is stopped where, less than 700 ms ago, they pressed already, or another control stood,
-// or the same one with another name. That is longer than a slow double press, and shorter than reading a name aloud.
-// A stopped press does not start the wait again. One that comes too late to be half of a double click is told why it was stopped.
-const settles = 700, doubleClick = 400, remembered = 5000;
+// A press acts on what the person saw. It is stopped if its control took another's place or name less than 700 ms ago, or if it repeats
+// a consequential press within that time. That is longer than a slow double press, and shorter than reading a name aloud.
+// On a harmless control only the second half of a double click is stopped. A stopped press does not start the wait again.
+const settles = 700, doubleClick = 400, remembered = 5000, fingertip = 24;
+const harmless = '[aria-pressed], [aria-expanded], summary, a[href], [data-local]:not([data-local="post"])';
 const acting = 'button, [role="button"]', pressable = `${acting}, summary, a[href]`, fields = 'input, select, textarea';
 const clickable = `${pressable}, label, [type="checkbox"], [type="radio"]`;
 const pageChanged = 'The page changed just as you pressed, so nothing was done. Check it, then press again.';
 const pressedTwice = 'You pressed twice. Only the first one counted.';
 const notLive = 'This page is still connecting, so nothing was done. Press again in a moment.';
-let standing = new Map(), hasChanged = false, frame, lastPress, down;
+let standing = new Map(), hasChanged = false, frame, lastPress, down, isKeyDown, scrolledAt;
 
 // Places that controls have left. A form that was just sent left its button's place with its page.
 const sent = JSON.parse(sessionStorage.getItem('pressed'));
@@ -29,15 +30,23 @@ function meaningOf(control) {
 /** @param {Element} control Safari before 17.4 can only say whether it has a box. */
 const isVisible = control => control.checkVisibility?.() ?? control.getClientRects().length > 0;
 const isSamePlace = (one, other) => ['x', 'y', 'width', 'height'].every(edge => one[edge] === other[edge]);
+const stays = (was, is) => is?.name === was.name && isSamePlace(is.place, was.place);
+
+// A post's row is replaced when a form or a card comes into it, and then has the same buttons.
+function keyOf(control) {
+  const action = control?.dataset.press ?? control?.dataset.local, row = action && control.closest('li[id]');
+  return row ? `${row.id} ${action}` : null;
+}
 
 function look() {
   const now = new Map(), at = performance.now();
   for (const control of document.querySelectorAll(`${pressable}, ${fields}`)) {
     if (!isVisible(control)) continue;
     const place = control.getBoundingClientRect(), hadFocus = control === document.activeElement;
-    if (hadFocus || (place.bottom > 0 && place.top < innerHeight)) now.set(control, { control, name: meaningOf(control), place, hadFocus });
+    if (!hadFocus && (place.bottom <= 0 || place.top >= innerHeight)) continue;
+    const is = { control, key: keyOf(control), name: meaningOf(control), place, hadFocus }, was = standing.get(control);
+    now.set(control, { ...is, since: hasChanged && !(was && stays(was, is)) ? at : was?.since });
   }
-  const stays = (was, is) => is?.name === was.name && isSamePlace(is.place, was.place);
   gone = gone.filter(was => at - was.at < remembered);
   if (hasChanged) for (const was of standing.values()) if (!stays(was, now.get(was.control))) gone.push({ ...was, at });
   [standing, hasChanged, frame] = [now, false, null];
@@ -57,6 +66,13 @@ const on = (types, listener) => types.split(' ').forEach(type => addEventListene
 on('scroll resize', lookSoon);
 on('focusin', changed);
 on('wheel pointercancel input', () => { [gone, lastPress] = [[], null]; });
+
+// Her scrolling goes on after the wheel or finger has stopped. A change in one of its frames must not be blamed for what it moves.
+on('wheel pointercancel touchmove', () => { scrolledAt = performance.now(); });
+on('keydown', ({ key }) => { if (/^(Page|Home|End)/.test(key)) scrolledAt = performance.now(); });
+on('scroll', () => {
+  if (performance.now() - scrolledAt < 150) [scrolledAt, hasChanged] = [performance.now(), false];
+});
 on('pointerdown', ({ target, timeStamp: at, clientX: x, clientY: y, button }) => {
   const control = button === 0 ? target.closest(clickable) : null;
   down = { at, x, y, target, control, words: wordsOf(control), place: control?.getBoundingClientRect() };
@@ -65,7 +81,8 @@ on('pointerdown', ({ target, timeStamp: at, clientX: x, clientY: y, button }) =>
 // A browser sends no click if what the mouse went down on has been taken off the page.
 on('pointerup', () => { if (down?.control && !down.target.isConnected) say(pageChanged); });
 on('keydown', ({ key }) => {
-  if (key === 'Enter' || key === ' ') return;
+  isKeyDown = key === 'Enter' || key === ' ';
+  if (isKeyDown) return;
   lastPress = null;
   for (const was of gone) was.hadFocus = false;
   // Tab may scroll the page, and so move the control that it leaves.
@@ -89,19 +106,27 @@ addEventListener('click', event => {
   const moved = byPointer && movedControl(x, y), target = moved && !moved.contains(event.target) ? moved : event.target;
   const control = target.closest(pressable), name = meaningOf(control), before = lastPress;
   const began = (byPointer && down?.at) || event.timeStamp;
-  down = null;
+  const isByKey = !byPointer && isKeyDown;
+  [down, isKeyDown] = [null, false];
   const isUnder = ({ left, right, top, bottom }) => left <= x && x <= right && top <= y && y <= bottom;
-  const wasHere = was => was && began - was.at < settles && (byPointer ? isUnder(was.place) : was.hadFocus);
-  const isOther = was => was.control !== control || was.name !== name;
+  const wasHere = was => began - was.at < settles && (byPointer ? isUnder(was.place) : was.hadFocus);
+  const isOther = was => was.name !== name || (was.control !== control && !(was.key && was.key === keyOf(control)));
   const slidAway = was => wasHere(was) && was.control?.matches(acting);
   // Leafing through a table or a calendar is meant to be repeated.
   const isGuarded = control && !control.closest('.mud-table-pagination, .mud-picker-calendar-header');
 
-  if (wasHere(before)) {
-    if (isGuarded) stop(event, (isOther(before) || began - before.at > doubleClick) && pressedTwice);
-    return;
+  const isSameSpot = before && (isByKey || (byPointer && Math.hypot(x - before.x, y - before.y) <= fingertip));
+  const sincePress = isSameSpot || (control && control === before?.control) ? began - before.at : Infinity;
+  if (sincePress < settles && !isGuarded) return;
+  if (sincePress < (control?.matches(harmless) ? doubleClick : settles)) {
+    return stop(event, (isOther(before) || sincePress > doubleClick) && pressedTwice);
   }
-  if (isGuarded && control.matches(acting) && gone.some(was => wasHere(was) && isOther(was))) return stop(event, pageChanged);
+
+  // A control that has long been there can only have been covered, by a menu or dialog that has now closed.
+  const isNewHere = began - standing.get(control)?.since < settles;
+  const hasClosed = was => !was.key && !(was.control?.isConnected && isVisible(was.control));
+  const isReplaced = was => wasHere(was) && isOther(was) && (isNewHere || !byPointer || hasClosed(was));
+  if (isGuarded && control.matches(acting) && gone.some(isReplaced)) return stop(event, pageChanged);
   if (!control && !target.closest(`label, ${fields}`)) {
     if (gone.some(slidAway)) return stop(event, pageChanged);
     // A desk takes no press until its circuit has drawn it.
@@ -109,7 +134,7 @@ addEventListener('click', event => {
   }
 
   const place = control && target === event.target ? control.getBoundingClientRect() : new DOMRect(x - 4, y - 4, 8, 8);
-  lastPress = { control, name, place, hadFocus: true, at: performance.now() };
+  lastPress = { control, key: keyOf(control), name, place, x, y, at: performance.now() };
   if (control) document.querySelector('.stopped')?.remove();
   if (target === event.target) return;
   stop(event);
