@@ -6,8 +6,8 @@ using CalCities.Collab.Search;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// Search finds a thread by its title, each post and proposed motion by its latest words, and a post by its files' names too. What is
-/// hidden or withdrawn is found by nobody.
+/// Search finds a thread by its title, each post and proposed motion by its latest words, and a post by its writer and its files' names
+/// too. What is hidden or withdrawn is found by nobody.
 /// </summary>
 internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
 {
@@ -56,12 +56,16 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
         if (view.Find(id) is not { State: PostState.Standing } post)
             return motions;
         var files = post.Attachments.Where(file => !post.IsRemoved(file)).Select(file => file.Name);
+        // In the same passage as its words, since a search must match within one.
+        var writer = post.By.City is { } city && !post.By.DisplayName.Contains(city, StringComparison.Ordinal)
+            ? $"{post.By.DisplayName}, {city}"
+            : post.By.DisplayName;
         return motions.Prepend(thread with
         {
             Address = $"{thread.Address}#post-{id}",
             Byline = $"{post.By.DisplayName} · {head.GroupName}",
             Day = California.Day(post.At),
-            Passages = [new(SearchField.Text, string.Join('\n', files.Prepend(PostWords.Plain(post.Revisions[^1].Body))))],
+            Passages = [new(SearchField.Text, string.Join('\n', files.Prepend(PostWords.Plain(post.Revisions[^1].Body)).Append(writer)))],
         });
     }
 

@@ -103,6 +103,24 @@ public sealed class SearchPrivacyTests
         });
     }
 
+    [Fact]
+    public async Task A_post_is_found_by_its_writer_s_city_and_a_word()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using var running = search = await SearchHub.Start(database);
+        await Begin();
+        var viewer = await ViewerOf(staff);
+        var writer = (await ViewerOf(people[0])).Standing;
+        var thread = threads.First(one => writer.RoleIn(one.Value) is not null).Key;
+        await search.Send(people[0], thread, new ThreadCommand.Post(new("hers"), null, null, Stance.None, "Zymurgy pays.", []));
+        await search.Send(staff, thread, new ThreadCommand.Post(new("other"), null, null, Stance.None, "Zymurgy costs.", []));
+        await search.Release();
+
+        var found = await search.Queries.Find(viewer.Standing, new($"{writer.City} zymurgy", SearchKind.Discussion), Cancel);
+
+        Assert.Equal([$"/threads/{thread}#post-hers"], found.Groups.SelectMany(group => group.Hits).Select(hit => hit.Address));
+    }
+
     private async Task Post(MemberId author, ThreadId thread)
     {
         var id = new PostId($"p{secrets.Count}");
