@@ -6,6 +6,8 @@ namespace CalCities.Collab.Mail;
 /// <param name="name">All of her names that are known, in any order.</param>
 public sealed partial class ReplyAuthor(string name, string office, string city, string address)
 {
+    private const int ShortLineWords = 3;
+
     private readonly HashSet<string> names = new(MailWords.Split(name), StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> places = new(MailWords.Split($"{office} {city}"), StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> leftOut = new(StringComparer.Ordinal), putBack = new(StringComparer.Ordinal);
@@ -20,17 +22,21 @@ public sealed partial class ReplyAuthor(string name, string office, string city,
     /// <summary>Learns from an earlier email of hers, and from the text that was posted of it.</summary>
     public void Learn(IEnumerable<ReplyPart> parts, string posted)
     {
-        var post = $" {MailWords.Key(posted)} ";
+        var (post, lines) = ($" {MailWords.Key(posted)} ", posted.Split('\n').Select(MailWords.Key).ToHashSet(StringComparer.Ordinal));
         foreach (var part in parts.Where(part => part.IsSignature() || part.Kind == PartKind.BelowName))
         {
             foreach (var key in part.Text.Split('\n').Concat(part.Text.Split("\n\n")).Select(MailWords.Key).Where(key => key.Length > 0))
             {
-                if (!post.Contains($" {key} ", StringComparison.Ordinal))
+                if (!WasPosted(key))
                     leftOut.Add(key);
                 else
                     (part.Kind == PartKind.BelowName ? belowName : putBack).Add(key);
             }
         }
+
+        // A short line, such as her city's name, may also be a word of her sentences.
+        bool WasPosted(string key) =>
+            lines.Contains(key) || (key.Count(' ') >= ShortLineWords && post.Contains($" {key} ", StringComparison.Ordinal));
     }
 
     /// <summary>It was left out of an earlier post, and she knows that.</summary>

@@ -31,8 +31,10 @@ public static partial class ReplyIntent
     public static string TypedInSubject(string subject, string title, IEnumerable<SentText> sent)
     {
         var rest = SubjectTags.Replace(subject.Replace(title, " ", StringComparison.OrdinalIgnoreCase), " ").Trim(' ', '-', '–', ':', '*');
-        var hasTitle = subject.Contains(title, StringComparison.OrdinalIgnoreCase);
-        return MailMarks.HasWordOrMark(rest) && (hasTitle || !sent.Any(email => email.Contains(MailWords.Hashes(rest)))) ? rest : "";
+        // The subject of a motion's or poll's email is its heading, which has the title in it.
+        var whole = MailWords.Hashes(string.Join(title, subject.Split(title).Select(part => SubjectTags.Replace(part, " "))));
+        var isOnlyTitle = whole.SequenceEqual(MailWords.Hashes(title));
+        return MailMarks.HasWordOrMark(rest) && (isOnlyTitle || !sent.Any(email => email.Contains(whole))) ? rest : "";
     }
 
     public static bool IsUnsubscribe(string words) => Unsubscribe.IsMatch(MailWords.Key(words));

@@ -207,6 +207,18 @@ public sealed class ReplySorterTests
         Assert.Equal(("We can.", Outcome.Waits), Read(Reply));
     }
 
+    [Fact]
+    public void She_is_told_of_her_signature_once_though_her_posts_name_her_city()
+    {
+        const string Words = "The City of Davis can’t pay for it.", Reply = $"{Words}\n\nCity of Davis\n(530) 555-0100";
+        var first = Read(Reply);
+        Assert.Equal(Outcome.Tells, first.Outcome);
+
+        author.Learn(ReplySorter.Sort(Reply, author, Sent, ""), first.Words);
+
+        Assert.Equal((first.Words, Outcome.Posts), Read(Reply));
+    }
+
     [Theory, InlineData("Home of the bicycle", false), InlineData("I vote to oppose.", true)]
     public void A_line_that_comes_again_below_her_name_is_her_signature_unless_it_states_something(string line, bool isPosted)
     {
@@ -234,6 +246,16 @@ public sealed class ReplySorterTests
     [InlineData("RE: [Water] New rates - OPPOSE", "OPPOSE"), InlineData("Our view", "Our view"), InlineData("RE: New rates +", "+")]
     public void Words_in_the_subject_are_told_from_tags_and_an_earlier_title(string subject, string typed) =>
         Assert.Equal(typed, ReplyIntent.TypedInSubject(subject, "New rates", Sent));
+
+    [Theory]
+    [InlineData("RE: [Water] The chair proposed a motion in “Secure bins”.", "")]
+    [InlineData("RE: [Water] The chair proposed a motion in “Secure bins”. No!", "The chair proposed a motion in “ ”. No!")]
+    public void A_subject_that_is_the_hub_s_own_heading_has_no_words_of_hers(string subject, string typed)
+    {
+        var sent = SentText.Of([("The chair proposed a motion in “Secure bins”.", false), (Post, true)]);
+
+        Assert.Equal(typed, ReplyIntent.TypedInSubject(subject, "Secure bins", [sent]));
+    }
 
     [Fact]
     public void A_removed_post_leaves_a_quotation_however_it_is_wrapped_and_a_standing_one_stays()
