@@ -20,6 +20,14 @@ public sealed partial record ThreadView
     /// <summary>How many members hold a stance now.</summary>
     public int Count(Stance stance) => Stances.Values.Count(held => held.Stance == stance);
 
+    /// <summary>Support, If amended or Oppose, if the member holds one of them. A question is no stance.</summary>
+    public Stance StanceOf(MemberId member) =>
+        Stances.GetValueOrDefault(member.Value) is { Stance: not Stance.Question } held ? held.Stance : Stance.None;
+
+    /// <summary>What a post is marked with if this person writes it now.</summary>
+    public Stance StanceForPostBy(Viewer writer) =>
+        Head is { } head && ThreadRights.MayTakeStance(writer.Standing, head.Group) ? StanceOf(writer.Member) : Stance.None;
+
     private ThreadView WithStance(MemberId member, MemberStance stated) =>
         stated.Stance == Stance.None ? this : WithStatements(member, Statements.GetValueOrDefault(member, []).Add(stated));
 

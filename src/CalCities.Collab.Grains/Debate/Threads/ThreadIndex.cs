@@ -13,8 +13,8 @@ internal sealed class ThreadIndex : IIndex
     public const int MaxExcerptLength = 200;
 
     public string Name => "threads";
-    public int Version => 6;
-    public IReadOnlyList<string> Tables => ["threads_list", "thread_people", "thread_posts", "thread_mentions"];
+    public int Version => 7;
+    public IReadOnlyList<string> Tables => ["threads_list", "thread_people", "thread_posts", "thread_mentions", "thread_stances"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
@@ -128,10 +128,14 @@ internal sealed class ThreadIndex : IIndex
                 batch.Run("update threads_list set closed = 0 where thread = @thread", new { thread });
                 break;
 
+            case ThreadEvent.StanceSet:
+                break;
+
             default:
                 return;
         }
 
+        ThreadTurnout.Project(recorded, batch);
         batch.Touch("all");
         batch.TouchFound(
             """

@@ -14,7 +14,16 @@ namespace CalCities.Collab.Threads;
 /// </summary>
 public sealed record ThreadRow(
     ThreadId Thread, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, string Title, Readers Readers, bool IsClosed,
-    string OpenedBy, int Posts, string? LastBy, string? LastExcerpt, long LastVersion, DateTimeOffset MovedAt);
+    string OpenedBy, int Posts, string? LastBy, string? LastExcerpt, long LastVersion, DateTimeOffset MovedAt)
+{
+    public StanceTally Stances { get; init; }
+
+    /// <summary>How many people have posted.</summary>
+    public int Writers { get; init; }
+
+    /// <summary>The names of the first few of them, one to a line.</summary>
+    public string FirstWriters { get; init; } = "";
+}
 
 /// <summary>Threads of one list, the one last written in first.</summary>
 public sealed record ThreadList(ImmutableArray<ThreadRow> Rows)

@@ -50,8 +50,9 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         await hub.CaughtUp();
 
         var row = Assert.Single((await Queries.Of(Eq)).Rows);
-        Assert.Equal(
-            new ThreadRow(Bins, Eq, "Environmental Quality", null, null, "Who pays for the bins?", Readers.GroupOnly, false, "Mayor, Davis", 2, "Mayor, Davis", "Noted.", version, row.MovedAt), row);
+        var expected = new ThreadRow(Bins, Eq, "Environmental Quality", null, null, "Who pays for the bins?", Readers.GroupOnly, false,
+            "Mayor, Davis", 2, "Mayor, Davis", "Noted.", version, row.MovedAt);
+        Assert.Equal(expected with { Writers = 2, FirstWriters = "Council Member, Arcata\nMayor, Davis" }, row);
         Assert.Equal([Bins], (await Queries.Of(chair)).Rows.Select(r => r.Thread));
         Assert.Equal([Bins], (await Queries.Of(member)).Rows.Select(r => r.Thread));
         Assert.Equal([Parks], (await Queries.Of(outsider)).Rows.Select(r => r.Thread));
@@ -183,6 +184,32 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
         Assert.Equal(new Outcome.Refused(ThreadRefusals.MentionCannotRead),
             await hub.Door.Execute(member, Bins, new CommandId("m"), new ThreadCommand.Post(new("p1"), null, null, Stance.None, "@Mayor, Fresno", [outsider])));
+    }
+
+    [Fact]
+    public async Task A_row_counts_each_member_s_latest_stance_as_the_discussion_does()
+    {
+        await Open(chair, Bins, Eq, Readers.GroupOnly, "Who pays for the bins?");
+        (MemberId By, ThreadCommand Command, StanceTally Then)[] steps =
+        [
+            (member, Post("p1", Stance.For), new(1, 0, 0)),
+            (chair, new ThreadCommand.SetStance(Stance.IfAmended), new(1, 1, 0)),
+            (member, Post("p2", Stance.Against), new(0, 1, 1)),
+            (member, Post("p3", Stance.Question), new(0, 1, 1)),
+            (member, new ThreadCommand.Edit(new("p1"), "Reworded", []) { Stance = Stance.For }, new(0, 1, 1)),
+            (member, new ThreadCommand.Withdraw(new("p2")), new(1, 1, 0)),
+            (member, new ThreadCommand.Edit(new("p1"), "Corrected", []) { Stance = Stance.IfAmended }, new(0, 2, 0)),
+            (member, new ThreadCommand.SetStance(Stance.None), new(0, 1, 0)),
+        ];
+
+        foreach (var (by, command, then) in steps)
+        {
+            await Do(by, Bins, command);
+            await hub.CaughtUp();
+            Assert.Equal((command, then), (command, (await Queries.Of(Eq)).Rows[0].Stances));
+        }
+
+        static ThreadCommand.Post Post(string id, Stance stance) => new(new(id), null, null, stance, "Words", []);
     }
 
     private Task<long> Open(MemberId by, ThreadId thread, GroupId group, Readers readers, string title) =>
