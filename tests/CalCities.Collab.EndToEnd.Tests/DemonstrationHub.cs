@@ -62,7 +62,7 @@ internal static class ThreadOnPage
 {
     public static ILocator Posts(this Visitor visitor) => visitor.Page.GetByRole(AriaRole.List, new() { Name = "Posts", Exact = true });
 
-    public static ILocator WritingBox(this Visitor visitor) => visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Write to the committee" });
+    public static ILocator WritingBox(this Visitor visitor) => visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Write to the group" });
 
     public static ILocator PostButton(this Visitor visitor) => visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Post", Exact = true });
 

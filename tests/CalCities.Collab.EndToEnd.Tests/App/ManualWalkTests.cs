@@ -76,14 +76,12 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await member.Press("Start a discussion");
         await member.Fill("What is it about?", "Work program for the year");
         await member.Check("Everyone with an account");
-        await member.Choose("Stance", "For");
         await member.Page.GetByLabel("First post").FillAsync("Water first.");
         await member.Press("Start the discussion", "Edit");
         await member.Page.GetByLabel("New text of your post").FillAsync("Water first, then waste.");
         await member.Press("Save");
-        await member.Finds("This post is marked For");
-        await member.Press("Save");
         await member.Sees("edited");
+        await member.Press("Support");
 
         await using var chair = await Reader("eq-chair", member.Page.Url);
         await chair.Press("Agree", "More", "Pin", "More", "Hide");

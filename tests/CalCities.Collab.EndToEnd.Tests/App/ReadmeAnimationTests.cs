@@ -28,7 +28,7 @@ public sealed class ReadmeAnimationTests(DemonstrationHub hub, Chromium chromium
         await chair.SignIn("cs-chair", Thread);
 
         await member.WritingBox().FillAsync(Typed);
-        await member.Page.GetByRole(AriaRole.Combobox, new() { Name = "Stance" }).SelectOptionAsync("IfAmended");
+        await Press(member, "If amended");
         await Frame("A member writes to the committee.", member.WritingBox(), chair.WritingBox());
         await member.PostButton().ClickAsync();
         await Frame("The chair sees it at once.", Post(member), Post(chair));

@@ -41,13 +41,13 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await orca.Press("p");
         await Hears("We ask for", "deletion start.", "three.", "deletion end.", "five bins.");
 
-        await Press("alt+w", "Write to the committee entry");
+        await Press("alt+w", "Write to the group entry");
         await Hears("Control+Enter posts it.", "Focus mode");
         await orca.Type("Green bins");
         await Press("ctrl+Return", "Posted");
         await other.Posts().GetByText("Green bins").WaitForAsync();
         await orca.Press("Tab");
-        await Hears("Bold push button.");
+        await Hears("Post push button.");
     }
 
     [Fact]

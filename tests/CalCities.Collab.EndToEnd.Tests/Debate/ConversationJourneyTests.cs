@@ -58,7 +58,7 @@ public sealed class ConversationJourneyTests(DemonstrationHub hub, Chromium chro
         await member.SignIn("eq-member-33", "/");
         await Notified(member, "asks you to answer a motion in “A compost tour”");
         await Expect(member.Page.Locator("#live #card-motion-1")).ToBeFocusedAsync();
-        await Press(member, "I can support this 0");
+        await Press(member, "Support 0");
         await Expect(page.Locator(".question-card .answers")).ToContainTextAsync("1 of ");
         Assert.Empty(await chair.SeriousBarriers());
 
@@ -88,7 +88,8 @@ public sealed class ConversationJourneyTests(DemonstrationHub hub, Chromium chro
         await page.Locator("#post-p8").EvaluateAsync("post => post.scrollIntoView()");
         await Expect(place).ToContainTextAsync("8 of");
         await Expect(page.Locator("h1")).ToBeInViewportAsync(new() { Ratio = 1 });
-        foreach (var link in new[] { ".cited a", ".author" })
+        await Press(reader, "More for post 8");
+        foreach (var link in new[] { ".cited a", "a:text('About the writer')" })
         {
             await page.Locator($"#post-p8 {link}").ClickAsync();
             await Expect(place.Filter(new() { HasText = "8 of" })).ToHaveCountAsync(0);

@@ -43,7 +43,7 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         // A member's post becomes wording, which the chair improves.
         await using var member = await Enter("cs-member-01", Thread, new(Width: 390, Height: 844));
         await member.WritingBox().FillAsync(Typed);
-        await member.Page.GetByRole(AriaRole.Combobox, new() { Name = "Stance" }).SelectOptionAsync("IfAmended");
+        await Press(member, "If amended");
         await member.PostButton().ClickAsync();
         await Expect(Part(chair, "Where we stand")).ToContainTextAsync("3 ◆ If amended");
         var post = member.Posts().GetByRole(AriaRole.Article).Filter(new() { HasText = Typed });
@@ -56,7 +56,7 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Expect(Motions(member).Locator("ins")).ToContainTextAsync("30");
         await Motions(member).GetByRole(AriaRole.Button, new() { Name = "Accept" }).ClickAsync();
         await Expect(Motions(chair)).ToContainTextAsync("version 2", new() { IgnoreCase = true });
-        await chair.Page.GetByRole(AriaRole.Button, new() { Name = "I can support this" }).ClickAsync();
+        await Press(chair, "Support 0");
 
         // It goes on the agenda with its brief, and is moved with one press.
         await Press(chair, "Send to the agenda");

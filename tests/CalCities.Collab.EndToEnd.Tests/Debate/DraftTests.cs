@@ -127,7 +127,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_post_that_got_no_answer_goes_again_by_itself_though_the_line_never_dropped_unless_it_was_changed()
+    public async Task A_post_that_got_no_answer_goes_again_by_itself_though_the_line_never_dropped_and_leaves_the_box_to_the_next()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "No answer");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-07", thread);
@@ -137,8 +137,8 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync("");
 
         await PostWithoutAnswer("On second thought");
-        await Assertions.Expect(visitor.Page.GetByText("This text was not posted.")).ToBeVisibleAsync();
-        await Assertions.Expect(visitor.Posts().Locator(".words")).ToHaveTextAsync([Draft]);
+        await Assertions.Expect(visitor.Posts().Locator(".words")).ToHaveTextAsync([Draft, Draft]);
+        await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync("On second thought");
         await visitor.Leave();
 
         // The call fails and the circuit stands, as when the database is away: no reconnection will come to send it again.

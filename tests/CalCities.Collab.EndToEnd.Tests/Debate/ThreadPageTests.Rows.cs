@@ -20,7 +20,7 @@ public sealed partial class ThreadPageTests
 
         await Send(other, thread, "agree", new ThreadCommand.Agree(new("n2")));
 
-        await Assertions.Expect(row).ToContainTextAsync("would like to know");
+        await Assertions.Expect(row).ToContainTextAsync("Agree 1");
         await Assertions.Expect(more).ToBeFocusedAsync();
         Assert.Equal("Has", await chair.Page.EvaluateAsync<string>("getSelection().toString()"));
 

@@ -115,7 +115,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
         var theirs = visitor.Page.Locator("#post-theirs");
         var keys = visitor.Page.Keyboard;
 
-        var agree = theirs.GetByRole(AriaRole.Button, new() { Name = "Agree", Exact = true });
+        var agree = theirs.GetByRole(AriaRole.Button, new() { NameRegex = new("^Agree") });
         await agree.FocusAsync();
         await keys.PressAsync("Enter");
         await Assertions.Expect(agree).ToHaveAttributeAsync("aria-pressed", "true");

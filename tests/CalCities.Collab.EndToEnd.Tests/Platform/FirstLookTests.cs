@@ -147,7 +147,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Button(phone, "Agree")).ToHaveAttributeAsync("aria-busy", "true");
         await Press(phone, "Reply");
         await phone.WritingBox().FillAsync("Do they?");
-        await phone.Page.GetByLabel("Stance").SelectOptionAsync("Against");
+        await Press(phone, "Oppose");
         await Press(phone, "Post");
         await Press(phone, "More for post 1");
         await OpenTab(phone, "Overview");
@@ -158,10 +158,10 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(phone.Page.Locator(".posts > li")).ToHaveCountAsync(2);
         await Assertions.Expect(phone.Posts()).ToBeHiddenAsync();
         await OpenTab(phone, "Posts");
-        await Assertions.Expect(Button(phone, "Agree")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Assertions.Expect(Button(phone, "Agree 1")).ToHaveAttributeAsync("aria-pressed", "true");
         await Assertions.Expect(Button(phone, "Quote")).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator("[data-row='2'] :is(.chip, .cited p, .words)"))
-            .ToHaveTextAsync(["Chair", "▼ Against", "Rates rise.", "Do they?"]);
+            .ToHaveTextAsync(["Chair", "▼ Oppose", "Rates rise.", "Do they?"]);
         await Assertions.Expect(phone.WritingBox()).ToHaveValueAsync("");
         await phone.Leave();
     }

@@ -49,7 +49,7 @@ public static class ThreadRefusals
     public static readonly Refusal BadReason = new("BadReason", $"Give a reason of up to {ThreadDecider.MaxReasonLength} characters. It is shown in place of the post.");
     public static readonly Refusal NoStance = new("NoStance", "Only this group's members can take a stance. Post without a stance.");
     public static readonly Refusal NotASide = new("NotASide",
-        "Choose For, If amended, Against or no stance. To ask a question, or to turn one into a stance, write a new post.");
+        "Choose Support, If amended, Oppose or no stance. To ask a question, or to turn one into a stance, write a new post.");
     public static readonly Refusal AnswersFellow = new("AnswersFellow",
         "This replies to a member of your own council or commission, which the open-meeting law (Gov. Code 54952.2) restricts outside a noticed meeting. "
         + "Say it to the whole discussion without replying, quoting, naming or agreeing, or at a noticed meeting.");

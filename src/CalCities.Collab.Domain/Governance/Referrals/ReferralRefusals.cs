@@ -38,7 +38,7 @@ public static class ReferralRefusals
     public static readonly Refusal BadDue = new("BadViewDueDate",
         "Choose a date from today to a year from now.");
     public static readonly Refusal NoStance = new("ViewNeedsStance",
-        "Choose For, If amended or Against.");
+        "Choose Support, If amended or Oppose.");
     public static readonly Refusal BadReasons = new("BadViewReasons",
         "Give the group’s reasons in up to 3,000 characters.");
     public static readonly Refusal BadPrint = new("BadViewVersion",

@@ -19,9 +19,9 @@ public static class ViewWords
 
     public static string Of(ViewStance stance) => stance switch
     {
-        ViewStance.For => "For",
+        ViewStance.For => "Support",
         ViewStance.IfAmended => "If amended",
-        ViewStance.Against => "Against",
+        ViewStance.Against => "Oppose",
         _ => throw new UnreachableException($"No words for {stance}."),
     };
 

@@ -18,7 +18,7 @@ public sealed partial class Discussion : LiveComponent
     [
         new("posts", "Posts"),
         new("overview", "Overview", "motion-", "poll-", "proposed-motions", "what-happened",
-            "where-we-stand", "thread-summary", "common-ground", "open-questions", "our-groups"),
+            "opening-post", "where-we-stand", "thread-summary", "common-ground", "open-questions", "our-groups"),
     ];
 
     /// <summary>With so many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
@@ -238,8 +238,8 @@ public sealed partial class Discussion : LiveComponent
     private async Task<Outcome> SendDraft(Draft draft, PostId? edited)
     {
         ThreadCommand command = edited is { } post
-            ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions) { Stance = MayEditStance(post) ? draft.Stance : null }
-            : Composer.PostOf(draft);
+            ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions) { Stance = model?.StanceAfterEdit(post, draft.Stance) }
+            : Composer.PostOf(draft, model?.OwnStance ?? Stance.None);
         var outcome = await Execute(Thread, draft.Command, command);
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
         if (outcome is Outcome.Recorded && edited is null && draft.InReplyTo is null)
@@ -249,9 +249,6 @@ public sealed partial class Discussion : LiveComponent
         Render();
         return outcome;
     }
-
-    private bool MayEditStance(PostId post) => model?.View.Find(post) is { Stance: not Stance.Question }
-        && ThreadRights.MayTakeStance(model.Viewer.Standing, model.View.Head!.Group);
 
     private ThreadView LatestView() => thread!.View ?? ThreadView.Blank(Thread.Stream);
 

@@ -46,6 +46,11 @@ internal sealed class DiscussionModel
     /// <summary>Only a reader who sees the end of the posts has old ones dropped from the page for new ones.</summary>
     public bool IsEndInSight { get; set; } = true;
 
+    /// <summary>False for those who serve the group without a vote.</summary>
+    public bool TakesStance => ThreadRights.MayTakeStance(Viewer.Standing, View.Head!.Group);
+
+    public Stance OwnStance => View.StanceForPostBy(Viewer);
+
     public PostWindow Window => filtered?.Window ?? allPosts;
 
     /// <summary>Null while nothing is filtered.</summary>
@@ -143,6 +148,17 @@ internal sealed class DiscussionModel
         };
         Reader = changed ?? Reader;
         return changed is not null;
+    }
+
+    /// <summary>The reader's stance, if her post was written under another one. An edit can mark the post with it.</summary>
+    public Stance NewStanceFor(PostView post) => post.Stance == Stance.Question || post.Stance == OwnStance ? Stance.None : OwnStance;
+
+    /// <summary>An edited post keeps its stance, unless its writer chose another. Null where the command may name none.</summary>
+    public Stance? StanceAfterEdit(PostId id, Stance chosen)
+    {
+        if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
+            return null;
+        return chosen != Stance.None && chosen == NewStanceFor(post) ? chosen : post.Stance;
     }
 
     public void CloseForm() => Reader = Reader with { Form = null };

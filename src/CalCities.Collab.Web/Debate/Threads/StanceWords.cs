@@ -2,14 +2,15 @@ using System.Diagnostics;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>A stance in words, with its sign where positions have one.</summary>
+/// <summary>A stance, or an answer to a proposed motion, in the words of the league's positions.</summary>
 internal static class StanceWords
 {
+    /// <summary>With its sign.</summary>
     public static string Of(Stance stance) => stance switch
     {
         Stance.None => "No stance",
-        Stance.For => "▲ For",
-        Stance.Against => "▼ Against",
+        Stance.For => "▲ Support",
+        Stance.Against => "▼ Oppose",
         Stance.IfAmended => "◆ If amended",
         Stance.Question => "? Question",
         _ => throw new UnreachableException($"No words for {stance}."),
@@ -17,6 +18,12 @@ internal static class StanceWords
 
     /// <summary>Without its sign, for a sentence.</summary>
     public static string Name(Stance stance) => stance == Stance.None ? Of(stance) : Of(stance)[2..];
+
+    public static string Name(Support answer) => Name(CommonGround.Sides[(int)answer]);
+
+    /// <summary>"Support 3, If amended 0, Oppose 2"</summary>
+    public static string Counts(StanceTally tally) =>
+        string.Join(", ", tally.Sides().Select(one => FormattableString.Invariant($"{Name(one.Side)} {one.People}")));
 
     /// <summary>The chip's class in hub.css.</summary>
     public static string Chip(Stance stance) => stance switch

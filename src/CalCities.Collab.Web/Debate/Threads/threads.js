@@ -16,10 +16,11 @@ export const actions = {
     reply: button => cite(button, true),
     quote: button => cite(button, false),
     quoteSelection(button) {
-        const words = selectedWords();
+        const words = selectedWords()?.words;
         if (words) cite(words, false);
         button.hidden = true;
     },
+    showArrivals: button => button.dispatchEvent(new Event('showarrivals', { bubbles: true })),
     find(button) {
         actions.toggle(button);
         openTab(/** @type {HTMLElement} */ (button.closest('.debate')), 'posts');
@@ -30,17 +31,23 @@ export const actions = {
 /** Where the title bar ends. @param {Element} section */
 export const upperEdge = section => Math.max(0, section.querySelector('.thread-bar')?.getBoundingClientRect().bottom ?? 0);
 
-/** The present text of the post in which something is selected. */
+/** The present text of the post in which something is selected, and the selection. */
 function selectedWords() {
-    const selection = getSelection(), node = selection?.isCollapsed === false ? selection.getRangeAt(0).commonAncestorContainer : null;
-    const words = (node instanceof Element ? node : node?.parentElement)?.closest('.post > article > .words');
-    return words?.parentElement?.querySelector('[data-local="quote"]') ? words : null;
+    const selection = getSelection();
+    if (!selection?.rangeCount || selection.isCollapsed) return null;
+    const range = selection.getRangeAt(0).cloneRange(), { startContainer: node } = range;
+    const words = (node instanceof Element ? node : node.parentElement)?.closest('.post > article > .words');
+    if (!words?.parentElement?.querySelector('[data-local="quote"]')) return null;
+    if (words.contains(range.endContainer)) return { words, range };
+    // A triple click selects up to the start of the next text, which may be in the next post.
+    range.setEnd(words, words.childNodes.length);
+    return `${range}`.replace(/\s/g, '') === `${selection}`.replace(/\s/g, '') ? { words, range } : null;
 }
 
 /** A phone has its own menu above the selection, so there the button is below it. */
 function placeQuoteButton() {
     const button = /** @type {HTMLElement | null} */ (document.querySelector('.quote-selection:not(#live[hidden] *)'));
-    const box = selectedWords() && getSelection()?.getRangeAt(0).getBoundingClientRect();
+    const box = selectedWords()?.range.getBoundingClientRect();
     if (!button || (!box && button.hidden)) return;
     button.hidden = !box;
     if (!box) return;
@@ -70,6 +77,29 @@ const barSizes = new ResizeObserver(bars => {
     if (height) document.documentElement.style.setProperty('--thread-bar', `${height}px`);
 });
 
+// A phone's keyboard covers the bottom of the window without making it shorter.
+for (const type of ['resize', 'scroll']) {
+    visualViewport?.addEventListener(type, () => {
+        const { height, offsetTop, scale } = /** @type {VisualViewport} */ (visualViewport);
+        const covered = scale > 1.01 ? 0 : Math.max(0, Math.round(innerHeight - height - offsetTop));
+        for (const dock of document.querySelectorAll('div.dock')) {
+            /** @type {HTMLElement} */ (dock).style.setProperty('--keyboard', `${covered}px`);
+        }
+    });
+}
+
+// The page holds only some of the posts. The browser doesn't wait for anything once it begins to print, so this request blocks.
+addEventListener('beforeprint', () => {
+    const room = document.querySelector('.debate:not(#live[hidden] *) .room'), request = new XMLHttpRequest();
+    if (!room) return;
+    request.open('GET', `${location.pathname}/print`, false);
+    request.send();
+    const posts = new DOMParser().parseFromString(request.responseText, 'text/html').querySelector('.all-posts');
+    if (!posts) return;
+    room.after(posts);
+    addEventListener('afterprint', () => posts.remove(), { once: true });
+});
+
 /** @param {HTMLElement} section */
 export function start(section) {
     scrolled = {};
@@ -94,11 +124,11 @@ export function start(section) {
 /** Puts the words that are selected in a post into the writing box, or its beginning. @param {Element} button @param {boolean} isReply */
 function cite(button, isReply) {
     const row = /** @type {HTMLElement} */ (button.closest('li.post')), text = row.querySelector('.words');
-    const box = row.closest('.room')?.parentElement?.querySelector(':scope > .composer'), selection = getSelection();
+    const box = row.closest('.room')?.parentElement?.querySelector('.dock > .composer');
     if (row.closest('[data-closed]')) return void notify('This discussion is closed.');
     if (!(box instanceof HTMLElement) || !text) return void notify('This page is still loading. Press again.');
-    const range = selection?.rangeCount ? selection.getRangeAt(0) : null;
-    const marked = range && text.contains(range.commonAncestorContainer) ? [...`${selection}`.trim()].slice(0, maxQuoted).join('') : '';
+    const selected = selectedWords(), range = selected?.words === text ? selected.range : null;
+    const marked = range ? [...`${getSelection()}`.trim()].slice(0, maxQuoted).join('') : '';
     const copy = /** @type {Element} */ (marked ? range?.cloneContents() : text.cloneNode(true));
     for (const struck of copy.querySelectorAll('del')) struck.replaceWith(`[struck: ${struck.textContent}]`);
     const whole = `${copy.textContent}`.replace(/\s+/g, ' ').trim(), limit = marked ? maxQuoted : maxPreview;

@@ -65,13 +65,14 @@ internal sealed class AnswerMailWriter(IAccountBook book, MailLinks links) : Mai
     public override Task<WrittenMail?> Write(AnswerMail message) =>
         Write(message, message.Text.Length > 0 ? [MailBlock.Quote("You wrote", "by email", message.Text)] : []);
 
-    /// <param name="returned">What stands below the button.</param>
+    /// <param name="returned">What stands below the button, or in place of an empty reason.</param>
     public async Task<WrittenMail?> Write(AnswerMail message, IEnumerable<MailBlock> returned)
     {
         if (!(await book.EmailsOf([message.Member])).TryGetValue(message.Member, out var to))
             return null;
         var button = MailBlock.Button(message.Button with { Address = links.RequiredOrigin + message.Button.Address });
-        return MailLayout.Of(to, message.Subject, message.About, message.Subject,
-            [MailBlock.Paragraph(message.Reason), button, .. returned], MailBlock.Note("Nobody reads replies to this email."));
+        MailBlock[] blocks = message.Reason == "" ? [.. returned, button] : [MailBlock.Paragraph(message.Reason), button, .. returned];
+        return MailLayout.Of(to, message.Subject, message.About, message.Subject, [.. blocks],
+            MailBlock.Note("Nobody reads replies to this email."));
     }
 }

@@ -42,20 +42,19 @@ public sealed class AskingTests
         var reminded = Asked.When(Remind, Chair).ThenRecorded(new ThreadEvent.GroupReminded(Motion, Line(Chair), [Neighbour.Member]));
 
         reminded.When(Remind, Chair).ThenRefused(AskingRefusals.RemindedToday);
+        Asked.At(California.EndOf(Due)).When(Remind, Chair).ThenRefused(AskingRefusals.NotAskedNow);
         Asked.After(Neighbour, Answer).When(Remind, Chair).ThenRefused(AskingRefusals.AllAnswered);
         reminded.At(By.Start.AddDays(1)).After(Author, new ThreadCommand.Reword(1, 1, DebatePast.IfAmended("it is paid for")))
             .When(Remind, Chair).ThenRecorded(new ThreadEvent.GroupReminded(Motion, Line(Chair), [Author.Member, Neighbour.Member]));
     }
 
     [Fact]
-    public void An_emailed_answer_counts_until_the_end_of_the_day_and_one_in_the_hub_also_later()
+    public void An_emailed_answer_is_recorded_as_such_whether_or_not_the_chair_still_asks()
     {
-        var (byEmail, end) = (Answer with { IsByEmail = true }, California.EndOf(Due));
-        var sounded = new ThreadEvent.Sounded(1, 1, Line(Neighbour), Support.Can);
+        var byEmail = Answer with { IsByEmail = true };
+        var sounded = new ThreadEvent.Sounded(1, 1, Line(Neighbour), Support.Can) { IsByEmail = true };
 
-        Asked.At(end.AddSeconds(-1)).When(byEmail, Neighbour).ThenRecorded(sounded with { IsByEmail = true });
-        Asked.At(end).When(byEmail, Neighbour).ThenRefused(AskingRefusals.NotAskedNow);
-        Asked.At(end).When(Answer, Neighbour).ThenRecorded(sounded);
-        Asked.After(Chair, new ThreadCommand.StopAsking(Motion)).When(byEmail, Neighbour).ThenRefused(AskingRefusals.NotAskedNow);
+        Asked.When(byEmail, Neighbour).ThenRecorded(sounded);
+        Asked.After(Chair, new ThreadCommand.StopAsking(Motion)).When(byEmail, Neighbour).ThenRecorded(sounded);
     }
 }

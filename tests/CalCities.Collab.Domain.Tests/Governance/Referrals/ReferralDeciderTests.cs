@@ -79,7 +79,7 @@ public sealed class ReferralDeciderTests
         var sent = Nothing.When(View, Vice).ThenRecorded(new ReferralEvent.ViewSent(
             "SB 54", Latino, "Latino Caucus", ViewStance.For, View.Reasons, "99INT", null, false, Line(Vice, Latino)));
 
-        Assert.Equal([new("Latino Caucus", "For", "By its officers", View.Reasons)], sent.State.ViewsInWords().AsEnumerable());
+        Assert.Equal([new("Latino Caucus", "Support", "By its officers", View.Reasons)], sent.State.ViewsInWords().AsEnumerable());
     }
 
     [Fact]

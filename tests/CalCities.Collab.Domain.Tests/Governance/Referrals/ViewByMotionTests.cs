@@ -31,7 +31,7 @@ public sealed class ViewByMotionTests
 
     [Fact]
     public void The_view_carries_the_motions_words_from_the_meeting() => Assert.Equal(
-        [new("Latino Caucus", "For", "By an adopted motion", $"“{Words}”")],
+        [new("Latino Caucus", "Support", "By an adopted motion", $"“{Words}”")],
         With(Referred, Adopted).Do(Vice, ByMotion).State.ViewsInWords().AsEnumerable());
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class ViewByMotionTests
         var sent = With(Referred, Adopted).Do(Vice, ByMotion);
         var reconsidered = Following(sent, Reconsidered);
 
-        Assert.Equal([new("Latino Caucus", "For", "By its officers", "")], Following(sent, Voided).State.ViewsInWords().AsEnumerable());
+        Assert.Equal([new("Latino Caucus", "Support", "By its officers", "")], Following(sent, Voided).State.ViewsInWords().AsEnumerable());
         Assert.Null(reconsidered.State.Views[0].AdoptedBy);
         Assert.Equal(Words, Following(reconsidered, Void(Reconsidered, 2)).State.Views[0].AdoptedBy?.Text);
     }

@@ -31,6 +31,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         await Chair(new ThreadCommand.Open(group.Id, null, "Rates", Readers.GroupOnly) { FirstPost = post });
         firstPost = await hub.Next(group.Ana);
         await Chair(new ThreadCommand.Propose(post.Id, new(null, "", Wording)));
+        await hub.Next(group.Ana, "proposed a motion");
         await hub.Do(group.Ben, group.Thread, new ThreadCommand.Sound(1, 1, Support.Cannot));
         link = await Ask(Motion);
     }
@@ -52,11 +53,11 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Null(await Answer());
         Assert.Single((await own.Read("/")).Says("a[href$='#card-motion-1']"));
 
-        var after = await anyone.Press(page, "Only with a change");
+        var after = await anyone.Press(page, "If amended");
 
-        Assert.Contains("Your answer is recorded: “Only with a change”.", after.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("Your answer is recorded: “If amended”.", after.Body!.TextContent, StringComparison.Ordinal);
         Assert.Equal(Support.OnlyWithChange, await Answer());
-        Assert.Contains("“Only with a change”", (await hub.Next(group.Ana, "is recorded")).Text, StringComparison.Ordinal);
+        Assert.Contains("“If amended”", (await hub.Next(group.Ana, "is recorded")).Text, StringComparison.Ordinal);
         Assert.NotEqual(HttpStatusCode.OK, await anyone.StatusOf($"/threads/{group.Thread}"));
         Assert.Empty((await own.Read("/")).Says("a[href$='#card-motion-1']"));
         await anyone.Press(after, "Take back my answer");
@@ -85,7 +86,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
             Assert.Equal([Wording], (await anyone.Read(await Ask(Motion))).Says(".words"));
         }
 
-        var after = await anyone.Press(page, "I can support this");
+        var after = await anyone.Press(page, "Support");
 
         Assert.Equal(["This answer was not recorded."], after.Errors());
         Assert.DoesNotMatch($"{Wording}|Rates|Water", after.Body!.TextContent);
@@ -126,7 +127,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         var page = await anyone.Read(link);
         await Chair(new ThreadCommand.Reword(1, 1, new(null, "", "Pay it ourselves")));
 
-        page = await anyone.Press(page, "I can support this");
+        page = await anyone.Press(page, "Support");
 
         Assert.Equal([ProposalRefusals.WordingChanged.Sentence], page.Errors());
         Assert.Null(await Answer());
@@ -148,11 +149,11 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         await hub.CaughtUp();
         await hub.Do(colleague, group.Thread, new ThreadCommand.SetStance(Stance.For));
 
-        var page = await anyone.Press(await anyone.Read(link), "I can’t");
+        var page = await anyone.Press(await anyone.Read(link), "Oppose");
 
         Assert.Equal([ConversationRefusals.MajorityWarning.Sentence], page.Errors());
         Assert.Null(await Answer());
-        await anyone.Press(page, "I can’t", (page.QuerySelector("[type=checkbox]")!.GetAttribute("name")!, "on"));
+        await anyone.Press(page, "Oppose", (page.QuerySelector("[type=checkbox]")!.GetAttribute("name")!, "on"));
         Assert.Equal(Support.Cannot, await Answer());
     }
 
@@ -187,7 +188,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
     private async Task<string> Ask(GroupQuestion question)
     {
         await Chair(new ThreadCommand.AskGroup(question, California.Day(hub.Clock.GetUtcNow()).AddDays(3)));
-        return (await hub.Next(group.Ana, "asks you to answer")).Link(AnswerLinks.Path).PathAndQuery;
+        return (await hub.Next(group.Ana, "asks you to answer")).Link(AnswerLinks.Path).AbsolutePath;
     }
 
     private async Task<Support?> Answer() =>

@@ -12,7 +12,9 @@ using FakeThread = FakeAggregate<ThreadDecider, DiscussionThread, ThreadCommand,
 [Quick]
 public sealed class BriefDraftTests
 {
-    private const string Stances = "Stances in the discussion, which are not a vote\nFor: 3. If amended: 0. Against: 3.";
+    private const string Stances = "Stances in the discussion, which are not a vote\nSupport 3, If amended 0, Oppose 3.\n\n"
+        + "What each side most agrees with\n- Support: “My view.” (post #1)\n- Oppose: “My view.” (post #4)";
+
     private const string Common =
         "Common ground: at least half of the people of every stance agreed\n- “As [a member] says, cost is No. 1.” (post #7)";
 
@@ -38,12 +40,13 @@ public sealed class BriefDraftTests
     private static readonly Dictionary<string, (FakeThread Thread, string Text, string Cites)> Cases = new(StringComparer.Ordinal)
     {
         ["nothing said"] = (Empty, "", ""),
-        ["only stances"] = (Sides, Stances, ""),
-        ["common ground"] = (Agreed, $"{Stances}\n\n{Common}", "shared"),
+        ["only stances"] = (Sides, Stances, "arcata galt"),
+        ["common ground"] = (Agreed, $"{Stances}\n\n{Common}", "shared arcata galt"),
         ["a summary"] =
-            (Summarized, $"Summary\n[a member] wants a deadline (post #2).\nOthers don’t.\n\n{Stances}\n\n{Common}", "biggs shared"),
-        ["a withheld summary"] = (Hide(Summarized, "biggs"), $"{Stances}\n\n{Common}", "shared"),
-        ["hidden common ground"] = (Hide(Agreed, "shared"), Stances, ""),
+            (Summarized, $"Summary\n[a member] wants a deadline (post #2).\nOthers don’t.\n\n{Stances}\n\n{Common}",
+                "biggs shared arcata galt"),
+        ["a withheld summary"] = (Hide(Summarized, "biggs"), $"{Stances}\n\n{Common}", "shared arcata galt"),
+        ["hidden common ground"] = (Hide(Agreed, "shared"), Stances, "arcata galt"),
     };
 
     public static TheoryData<string> Names => [.. Cases.Keys];
@@ -96,12 +99,12 @@ public sealed class BriefDraftTests
     {
         var (form, hidden) = (new BriefForm("Title", BriefDraft.Of(View(Agreed), [])), View(Hide(Agreed, "shared")));
         form.Text += " More.";
-        Assert.Equal([Shared], form.CitesFor(hidden));
+        Assert.Contains(Shared, form.CitesFor(hidden));
 
         form.Refused(hidden, 1);
-        Assert.Equal([Shared], form.CitesFor(hidden));
+        Assert.Contains(Shared, form.CitesFor(hidden));
         form.Text = Stances;
-        Assert.Empty(form.CitesFor(hidden));
+        Assert.DoesNotContain(Shared, form.CitesFor(hidden));
     }
 
     private static Actor.Person Person(string city, Role role = Role.Member) =>

@@ -7,24 +7,39 @@ namespace CalCities.Collab.Threads;
 public sealed partial class DiscussionTests
 {
     [Fact]
-    public async Task An_edit_asks_about_its_stance_and_leaves_an_agreement_with_the_earlier_text_until_it_is_renewed()
+    public async Task An_edit_takes_one_save_keeps_its_stance_and_leaves_an_agreement_with_the_earlier_text_until_it_is_renewed()
     {
         await Say(member, "p1", "Support it.", Stance.For);
         await Do(chair, new ThreadCommand.Agree(new("p1")));
         var page = await Show(member);
         await Press(page, "Edit");
         await page.WaitForElementAsync("#post-p1 textarea");
-        var (box, stillFor) = (page.FindComponents<Composer>()[0], WritingBox.Written with { Stance = "For" });
+        var box = page.FindComponents<Composer>()[0];
+        await Do(member, new ThreadCommand.SetStance(Stance.Against));
 
-        Assert.StartsWith("Nothing has changed", (await box.Post("Support it. ", stillFor)).Refusal, StringComparison.Ordinal);
-        Assert.StartsWith("This post is marked For", (await box.Post("Oppose it.", stillFor)).Refusal, StringComparison.Ordinal);
-        Assert.Null((await box.Post("Oppose it.", stillFor with { Stance = "Against" })).Refusal);
+        Assert.StartsWith("Nothing has changed", (await box.Post("Support it. ")).Refusal, StringComparison.Ordinal);
+        Assert.Null((await box.Post("Support all of it.")).Refusal);
 
         page = await Show(chair);
         await Press(page, "1 agreed with an earlier version");
-        await Reads(page, "#post-p1 :is(.chip, .history p)", "▼ Against", "Support it.", "Mayor, Davis agreed with this version");
-        await Press(page, "Agree again");
-        await Reads(page, "#post-p1 .count-of", "1 agrees");
+        await Reads(page, "#post-p1 :is(.chip, .history p)", "▲ Support", "Support it.", "Mayor, Davis agreed with this version");
+        await Reads(page, ".sides", "0 ▲ Support 0 ◆ If amended 1 ▼ Oppose");
+        await Press(page, "Agree");
+        await Reads(page, "#post-p1 .count-of", "Who agrees");
+    }
+
+    [Fact]
+    public async Task An_edit_can_mark_a_post_with_its_writer_s_present_stance()
+    {
+        await Say(member, "p1", "Oppose it.", Stance.For);
+        await Do(member, new ThreadCommand.SetStance(Stance.Against));
+        var page = await Show(member);
+        await Press(page, "Edit");
+        await Reads(page, "#post-p1 .check", "Mark it with my stance now: Oppose");
+
+        Assert.Null((await page.FindComponents<Composer>()[0].Post("Oppose it.", WritingBox.Written with { Stance = "Against" })).Refusal);
+
+        await Reads(page, "#post-p1 .chip", "▼ Oppose");
     }
 
     [Fact]

@@ -79,14 +79,13 @@ public sealed partial class DiscussionTests
 
         await Do(member, new ThreadCommand.Sound(1, 1, Support.OnlyWithChange));
         var page = await Show(chair, "#motion-1");
-        await Tap(page, "#card-motion-1", "I can support this 0");
-        await Reads(page, "#card-motion-1 .option", "I can support this 1", "Only with a change 1", "I can’t 0");
+        await Tap(page, "#card-motion-1", "Support 0");
+        await Reads(page, "#card-motion-1 .option", "Support 1", "If amended 1", "Oppose 0");
 
         await Tap(page, ".suggestion", "Accept");
-        await Reads(page, "#card-motion-1 .option", "I can support this 0", "Only with a change 0", "I can’t 0");
-        await Reads(page, "#card-motion-1 .choices > p.muted", "Not counted: 2 members who answered only on earlier wording.");
-        await Reads(page, "#card-motion-1 .choices .stale > p",
-            "You answered “I can support this” before this change. Please answer again.");
+        await Reads(page, "#card-motion-1 .option", "Support 0", "If amended 0", "Oppose 0");
+        await Reads(page, "#card-motion-1 .answers", "0 of 2 answered. Not counted: 2 members who answered only on earlier wording.");
+        await Reads(page, "#card-motion-1 .stale > p", "You answered “Support” before this change. Please answer again.");
         await Reads(page, ".suggestion .warns",
             "This was suggested for version 1. Those words have changed since, so it no longer applies.");
         await Reads(page, ".suggestion button", "Decline", "Remove");
@@ -127,7 +126,7 @@ public sealed partial class DiscussionTests
         await Do(chair, new ThreadCommand.Propose(null, InWords(FirstWording)));
         var page = await Show(colleague, "#motion-1");
 
-        await Tap(page, "#card-motion-1", "I can’t 0");
+        await Tap(page, "#card-motion-1", "Oppose 0");
         await Reads(page, "#card-motion-1 [role=alert]", ThreadRefusals.AnswersFellowWarning.Sentence);
         await Reads(page, "#card-motion-1 [aria-label='Open-meeting law']", "I understand, continue");
     }

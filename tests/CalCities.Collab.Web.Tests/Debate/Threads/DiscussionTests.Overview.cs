@@ -32,11 +32,11 @@ public sealed partial class DiscussionTests
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
             () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)));
-        Assert.Equal("3 ▲ For|0 ◆ If amended|3 ▼ Against", string.Join('|', page.FindAll(".sides li").Select(Words)));
-        Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
-        Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));
+        Assert.Equal("3 ▲ Support 0 ◆ If amended 3 ▼ Oppose", Words(page.Find(".sides")));
+        Assert.Equal("“Point 1” #3, Mayor, City b ▲ Support 2 of 3 ▼ Oppose 2 of 3", Words(page.Find(".points.common")));
 
         await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));
+        Assert.Contains("1 moved from Support to Oppose.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
         await page.WaitForAssertionAsync(() => Assert.Equal(["Redwood Empire 0 0 1", "No division 3 0 2"],
             page.FindAll("table[aria-label='Stances by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words)))));
 

@@ -11,20 +11,21 @@ namespace CalCities.Collab.Threads;
 public sealed partial class DiscussionTests
 {
     [Fact]
-    public async Task A_saved_draft_comes_back_with_its_key_and_quote_and_goes_when_it_is_posted()
+    public async Task A_saved_draft_comes_back_with_its_key_and_quote_and_is_posted_with_its_writer_s_stance()
     {
         await Say(chair, "p1", "Rates follow costs.");
+        await Do(member, new ThreadCommand.SetStance(Stance.Against));
         Assert.True(await (await Box(member)).Save("Half a post", Written with { Citation = new("p1", 0, "follow", "p1") }));
 
         var box = await Box(member);
         var saved = JsonElement.Parse(box.Find(".composer").GetAttribute("data-settings")!).GetProperty("saved");
-        var again = saved.Deserialize<WrittenPost>(JsonSerializerOptions.Web)! with { Revision = 2, Parts = 1, Stance = "Against" };
+        var again = saved.Deserialize<WrittenPost>(JsonSerializerOptions.Web)! with { Revision = 2, Parts = 1 };
         Assert.Equal("Half a post", box.Find("textarea").TextContent);
         Assert.Null((await box.Post("A whole post", again)).Refusal);
 
         Assert.Null(await Desk(member).Draft(Bins.Value));
         await Reads(await Show(member), "#post-key1 :is(.chip, .cited > *, .words)",
-            "▼ Against", "Replying to Mayor, Davis", "follow", "A whole post");
+            "▼ Oppose", "Replying to Mayor, Davis", "follow", "A whole post");
     }
 
     [Fact]
@@ -62,7 +63,7 @@ public sealed partial class DiscussionTests
         };
         await Desk(member).Keep(draft);
         var page = await Show(member, ".composer .attached");
-        await Do(member, Composer.PostOf(draft));
+        await Do(member, Composer.PostOf(draft, Stance.None));
         await Reads(page, ".posts .words", "See this.");
 
         Assert.Null((await page.FindComponent<Composer>().Post("See this.")).Refusal);

@@ -27,7 +27,7 @@ public sealed partial class DiscussionTests
         await Choose(page, "If amended");
         Assert.Equal("No posts match. Press All to see every post.", Words(page.Find(".post-filters p")));
 
-        await Choose(page, "For");
+        await Choose(page, "Support");
         await Say(member, "p13", "No", Stance.Against);
         await Say(member, "p14", "Yes", Stance.For);
         await page.WaitForAssertionAsync(() => Assert.Equal(["post-p3", "post-p6", "post-p9", "post-p12", "post-p14"], Shown(page)));

@@ -26,7 +26,7 @@ public sealed partial class DiscussionTests
         var (before, follow, headed) = (await Renderings(), aroundFollow.ChildContent, header.Instance.ChildContent);
 
         await Do(chair, new ThreadCommand.Agree(new("p12")));
-        await page.WaitForAssertionAsync(() => Assert.Equal("1 agrees", Words(page.Find("#post-p12 .count-of"))));
+        await page.WaitForAssertionAsync(() => Assert.Equal("Agree 1", Words(page.Find("#post-p12 [data-key=agree]"))));
         Assert.Same(headed, header.Instance.ChildContent);
         await Say(member, "p26", "Post 26");
         await page.WaitForAssertionAsync(() => Assert.Equal(Numbers(1, 26), Shown(page)));

@@ -25,10 +25,10 @@ public sealed partial class DiscussionTests
         foreach (var who in new[] { member, leaving })
             await hub.Door.Execute(new Actor.Program("test"), Eq, new CommandId($"end-{who}"), new GroupCommand.VacateSeat(who));
 
-        const string Total = "3 answered. That is 1 of 1 voting member, and 2 with no vote here now. This isn’t a vote.";
+        const string Total = "3 answered. That is 1 of 1 voting member, and 2 with no vote here now.";
         await Reads(page, ".answers", Total, Total);
         await Reads(page, "#card-poll-1 .option", "County 2", "City 1");
-        await Reads(page, "#card-motion-1 .option", "I can support this 2", "Only with a change 0", "I can’t 1");
+        await Reads(page, "#card-motion-1 .option", "Support 2", "If amended 0", "Oppose 1");
         await Tap(page, "#card-poll-1", "Who answered");
         await Reads(page, "#card-poll-1 dd", "Council Member, Arcata (no vote here now); Mayor, Davis", "Mayor, Lodi (no vote here now)");
     }
@@ -42,6 +42,6 @@ public sealed partial class DiscussionTests
 
         var page = await Show(chair, "#card-poll-1");
 
-        await Reads(page, ".answers", "1 answered. That is 0 of 2 voting members, and 1 with no vote here now. This isn’t a vote.");
+        await Reads(page, ".answers", "1 answered. That is 0 of 2 voting members, and 1 with no vote here now.");
     }
 }

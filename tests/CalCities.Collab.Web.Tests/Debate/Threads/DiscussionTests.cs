@@ -60,7 +60,7 @@ public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClas
             ["Post 1 by Council Member, Arcata: Rates follow costs.", "Post 2 by Mayor, Davis: Noted."],
             page.FindAll("ol[aria-label=Posts] > li article").Select(post => $"{post.GetAttribute("aria-label")}: {post.QuerySelector(".words")!.TextContent.Trim()}"));
         Assert.Equal(("Replying to Council Member, Arcata", "Rates"), (Words(page.Find("#post-p2 .cited a")), Words(page.Find("#post-p2 .cited p"))));
-        Assert.Equal("1 ▲ For", Words(page.Find(".sides li")));
+        Assert.Equal("1 ▲ Support", Words(page.Find(".sides > span")));
         Assert.Equal("Chair", page.Find("#post-p2 .chip").TextContent);
     }
 
@@ -121,10 +121,10 @@ public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClas
         await Say(member, "p1", "one");
         var page = await Show(chair);
         await Press(page, "Agree");
-        await Press(page, "1 agrees");
+        await Press(page, "Who agrees");
         Assert.Equal("Mayor, Davis agrees", Words(page.Find(".agreed")));
-        Assert.Equal("true", Button(page, "Agree").GetAttribute("aria-pressed"));
-        await Press(page, "Agree");
+        Assert.Equal("true", Button(page, "Agree 1").GetAttribute("aria-pressed"));
+        await Press(page, "Agree 1");
         Assert.Empty(page.FindAll(".agreed"));
     }
 

@@ -31,7 +31,7 @@ public sealed class PostRowTests : BunitContext
         SharedHtml Of(string reader) => shared.Html(Reader(reader).LookOf(shared));
 
         Assert.Same(Of("one"), Of("another"));
-        Assert.Equal(["Agree", "Reply", "More", "1 agrees"], Buttons(Of("one")));
+        Assert.Equal(["Agree 1", "Reply", "More"], Buttons(Of("one")));
         Assert.Equal(["Edit", "Reply", "More", "1 agrees"], Buttons(Of("m")));
 
         IEnumerable<string> Buttons(SharedHtml row) => Shown([row]).FindAll(".actions > button").Select(one => one.TextContent);

@@ -30,6 +30,17 @@ public sealed class ThreadRowsTests : BunitContext
             StringComparer.Ordinal);
     }
 
+    [Fact]
+    public void A_row_shows_where_the_sides_stand_and_who_has_posted()
+    {
+        var row = Rates with { Stances = new(3, 0, 2), Writers = 5, FirstWriters = "Mayor, Davis\nMayor, Ojai" };
+
+        var rows = Render<ThreadRows>(p => p.Add(r => r.Rows, [row]).Add(r => r.Now, Now).Add(r => r.Empty, ""));
+
+        Assert.Equal("3 ▲ Support 0 ◆ If amended 2 ▼ Oppose", rows.Find(".sides").TextContent.Trim());
+        Assert.Equal("5 people: Mayor, Davis; Mayor, Ojai; …", rows.Find(".writers").TextContent);
+    }
+
     [Theory]
     [InlineData(1, "1 new")]
     [InlineData(ThreadQueries.MaxUnread - 1, "99 new")]

@@ -53,6 +53,7 @@ public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClas
         var motion = Render<SendToAgenda>(await Parts(chair));
         await Press(motion, "Send to the agenda");
         Assert.Equal("AB 9001: proposed motion", (await motion.WaitForElementAsync("#agenda-title-1", Patience)).GetAttribute("value"));
+        await Shows(motion, ".forecast", $"It will go on the agenda of {California.Date(Soon)}.");
         await motion.InvokeAsync(() => motion.Find("form").SubmitAsync());
         motion.Render(await Parts(chair));
         await Shows(motion, ".sent a", $"On the agenda of {California.Date(Soon)}, item 1");
@@ -79,7 +80,7 @@ public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClas
         await CallFirstItem(OfBoard, GroupId.Board);
         await Shows(Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value)), ".agenda .brief-text",
             "Summary Ojai would water them (post #1). Stances in the discussion, which are not a vote "
-            + "For: 1. If amended: 0. Against: 0.");
+            + "Support 1, If amended 0, Oppose 0. What each side most agrees with - Support: “We would.” (post #1)");
         await Act(clerk, OfBoard, new MeetingCommand.MakeMotion(vice, MotionKind.Main, new(Position.Watch, "", "")) { SecondedBy = chair });
         await Vote(OfBoard, 1);
         await Hub.ByRule("conclude-position-when-ended", PositionId.Of(Bill), "end",

@@ -43,6 +43,7 @@ public sealed class FollowingByEmailTests(MailingHost hub) : IAsyncLifetime
     public async Task Whoever_replies_by_email_gets_the_next_thirteen_posts_in_one_email_that_she_can_answer()
     {
         await Reply(question, "Haulers should.");
+        await hub.Next(group.Ana, "was posted");
         await Hold(Debate);
 
         await Release();
@@ -57,6 +58,7 @@ public sealed class FollowingByEmailTests(MailingHost hub) : IAsyncLifetime
     public async Task One_click_stops_that_discussion_s_posts_even_those_that_wait_until_she_follows_it_again()
     {
         await Reply(question, "Haulers should.");
+        await hub.Next(group.Ana, "was posted");
         await Say("Point A.");
         var first = await hub.Next(group.Ana);
         await Hold("Point B.");

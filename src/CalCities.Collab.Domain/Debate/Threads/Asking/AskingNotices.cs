@@ -12,11 +12,12 @@ public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
 
     public static int Version => 1;
 
-    /// <summary>The question that a notice asks its reader to answer: on a chair's request, or again after its wording changed.</summary>
+    /// <summary>The motion or poll that a notice invites its reader to answer.</summary>
     public static GroupQuestion? QuestionOf(Notice notice) => notice.Key.Split('/') switch
     {
         [_, var question] when notice.Type == Requested => GroupQuestion.Parse(question),
-        ["motion", var number] when notice.Type == ProposalNotices.Changed => GroupQuestion.Parse($"motion-{number}"),
+        [("motion" or "poll") and var kind, var number] => GroupQuestion.Parse($"{kind}-{number}"),
+        ["agenda", var number] when notice.Type == ProposalNotices.SentForSeats => GroupQuestion.Parse($"motion-{number}"),
         _ => null,
     };
 

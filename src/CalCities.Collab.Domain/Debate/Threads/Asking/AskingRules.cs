@@ -52,7 +52,7 @@ internal static class AskingRules
         return new ThreadEvent.AskingStopped(c.Question, ThreadDecider.Line(book, by));
     }
 
-    public static AnswerRequest? Open(ThreadBook book, GroupQuestion question, Circumstances given) =>
+    private static AnswerRequest? Open(ThreadBook book, GroupQuestion question, Circumstances given) =>
         book.Requests.FirstOrDefault(request => request.Question == question && request.IsOpenAt(given.Time));
 
     private static Refusal? Forbidden(ThreadBook book, Actor.Person by) => ThreadRights.AskGroup.Against(by.Standing.To(book.About.Group));

@@ -9,7 +9,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>Who is told of proposed motions, polls and briefs. No notice repeats their words, which may be taken down later.</summary>
 public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
 {
-    public static readonly NoticeType Asked = new("proposal-or-poll", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true };
+    public static readonly NoticeType Asked =
+        new("proposal-or-poll", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true, IsHighlight = true };
 
     /// <summary>For the group's seats who have not taken part in the thread.</summary>
     public static readonly NoticeType AskedOfSeats = Asked with { Name = "proposal-or-poll-for-seats" };
@@ -17,6 +18,9 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
     public static readonly NoticeType Changed = new("proposal-changed", InboxKind.Replies, ThreadNotices.MayRead) { StandsAlone = true };
 
     public static readonly NoticeType Sent = new("proposal-sent", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true };
+
+    /// <summary>For all of the group's seats.</summary>
+    public static readonly NoticeType SentForSeats = Sent with { Name = "proposal-sent-for-seats", IsHighlight = true };
 
     public static readonly NoticeType BriefWithdrawn =
         new("brief-withdrawn", InboxKind.Replies, ThreadNotices.MayRead) { StandsAlone = true };
@@ -65,8 +69,8 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
             ThreadEvent.ProposalWithdrawn e => [Say(Proposer(e.Proposal), Changed, e.Proposal, RemovalKey(e.Proposal),
                 $"{e.By.DisplayName} removed your proposed motion from “{title}”. You can still read it there.")],
             ThreadEvent.PollOpened e => AlsoToSeats(view, PollOpened(view, e)),
-            ThreadEvent.SentToAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
-                $"{e.By.DisplayName} sent a motion from “{title}” to the agenda.")],
+            ThreadEvent.SentToAgenda e => SeatsFirst(view, Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
+                $"{e.By.DisplayName} sent a motion from “{title}” to the agenda.")),
             ThreadEvent.TakenOffAgenda { Requester: null } e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
                 $"{e.By.DisplayName} took a motion from “{title}” off the agenda. You can keep discussing it.")],
             ThreadEvent.BriefWithdrawn { Because: not null } e => [Say(Approvers(e.Proposal), BriefWithdrawn, e.Proposal,
@@ -102,11 +106,15 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         }
     }
 
-    private static IEnumerable<NoticeAction> AlsoToSeats(ThreadView view, Tell tell)
-    {
-        var seats = Audiences.UnmutedSeatsOf(view.Head!.Group).Except(Audiences.WhoStopped(tell.Notice.Subject));
-        return [tell, new Tell(seats, tell.Notice with { Type = AskedOfSeats })];
-    }
+    private static IEnumerable<NoticeAction> AlsoToSeats(ThreadView view, Tell tell) =>
+        [tell, new Tell(Seats(view), tell.Notice with { Type = AskedOfSeats })];
+
+    /// <summary>Each member is told once, and a seat's notice is the one that is emailed right away.</summary>
+    private static IEnumerable<NoticeAction> SeatsFirst(ThreadView view, Tell tell) =>
+        [new Tell(Seats(view), tell.Notice with { Type = SentForSeats }), tell];
+
+    private static Audience Seats(ThreadView view) =>
+        Audiences.UnmutedSeatsOf(view.Head!.Group).Except(Audiences.WhoStopped(ThreadNotices.SubjectOf(view)));
 
     /// <summary>A correction is also told to those who answered the earlier poll.</summary>
     private static Tell PollOpened(ThreadView view, ThreadEvent.PollOpened e)

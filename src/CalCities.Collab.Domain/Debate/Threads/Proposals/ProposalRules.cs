@@ -75,8 +75,6 @@ internal static class ProposalRules
             return forbidden;
         if (Shown(book, c.Proposal) is not { } proposal)
             return ProposalRefusals.ProposalGone;
-        if (c.IsByEmail && AskingRules.Open(book, GroupQuestion.Motion(c.Proposal), given) is null)
-            return AskingRefusals.NotAskedNow;
         var (before, line) = (proposal.Soundings.GetValueOrDefault(by.Member.Value), ThreadDecider.Line(book, by));
         if (c.Answer is not { } answer)
             return before is null ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Sounded(c.Proposal, before.Version, line, null);

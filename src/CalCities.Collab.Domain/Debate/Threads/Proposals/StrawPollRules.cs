@@ -37,8 +37,6 @@ internal static class StrawPollRules
         var right = poll.Kind == PollKind.Dates ? ThreadRights.PickDates : ThreadRights.Sound;
         if (right.Against(by.Standing.To(book.About.Group)) is { } forbidden)
             return forbidden;
-        if (c.IsByEmail && AskingRules.Open(book, GroupQuestion.Poll(c.Poll), given) is null)
-            return AskingRefusals.NotAskedNow;
         ImmutableArray<int> picks = c.Picks.IsDefault ? [] : [.. c.Picks.Distinct().Order()];
         if (picks.SequenceEqual(asked.PicksOf(by.Member)))
             return Decision<ThreadEvent>.Accept();

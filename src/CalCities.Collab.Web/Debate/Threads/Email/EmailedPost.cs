@@ -52,16 +52,16 @@ internal sealed record EmailedPost(
         if (Parts.Any(part => part.Kind == PartKind.Foreign))
             yield return "An earlier or forwarded email was left out, with anything that you typed inside it.";
         if (Parts.Any(part => part.Kind == PartKind.NewSignature))
-            yield return "Some lines were taken for your signature or a disclaimer, and left out. You are told this only once.";
+            yield return "Some lines were taken for your signature or a disclaimer, and left out. You won’t be told of these lines again.";
         foreach (var line in Problems.Concat(Logos.Select(name => $"“{name}” was taken for a logo, and left out.")))
             yield return line;
     }
 
     /// <summary>As on the page, an answer to a reply stands beside it and quotes it.</summary>
-    public ThreadCommand.Post AsCommand(string mailId, PostView? answered)
+    public ThreadCommand.Post AsCommand(string mailId, PostView? answered, Stance writers)
     {
         var quote = answered?.InReplyTo is null ? null : PostCitation.Latest(answered, marked: null);
-        return new(IdOf(mailId), answered?.InReplyTo ?? answered?.Id, quote, Stance.None, Words, [])
+        return new(IdOf(mailId), answered?.InReplyTo ?? answered?.Id, quote, writers, Words, [])
         {
             Attachments = Attachments.IsEmpty ? null : Attachments,
             IsByEmail = true,
@@ -75,6 +75,9 @@ internal sealed record EmailedPost(
 internal sealed record EmailReview(ThreadId Thread, ImmutableArray<string> Reasons)
 {
     public PostId? Answers { get; init; }
+
+    /// <summary>The motion or poll whose email it answers, such as "motion-1".</summary>
+    public string? Question { get; init; }
 
     /// <summary>Set if it would be the thread's first post.</summary>
     public ProposedDiscussion? Starts { get; init; }

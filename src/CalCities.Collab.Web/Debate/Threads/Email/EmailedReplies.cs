@@ -71,13 +71,13 @@ internal sealed class EmailedReplies(
             return new MailOutcome.Done();
         var post = await reader.Read(mail, viewer!, thread, view);
         if (posted is not null)
-            return await Finish(mail, member, thread, kept ?? post);
+            return await Finish(mail, viewer!, view, kept ?? post);
         if (ReplyIntent.IsUnsubscribe(post.Words) || ReplyIntent.IsUnsubscribe(mail.Subject))
             return await OfferToStop(mail, member, head);
 
         var doubts = EmailChecks.PrivacyDoubts(mail, view, post).Concat(EmailChecks.ContentDoubts(mail, post)).ToList();
         if (doubts.Count == 0)
-            return await Post(mail, member, view, post);
+            return await Post(mail, viewer!, view, post);
         // A reply that the door would refuse comes back at once, rather than after a question.
         if (view.Closing is not null || !ThreadRights.MayWrite(viewer!.Standing, head.Group))
         {
@@ -85,29 +85,32 @@ internal sealed class EmailedReplies(
             return await Refuse(mail, member, thread, why.Sentence, post.Words);
         }
 
-        return await waiting.Hold(mail.Id, member, post, new(thread, [.. doubts]) { Answers = Answered(mail, view)?.Id });
+        var review = new EmailReview(thread, [.. doubts]) { Answers = Answered(mail, view)?.Id, Question = QuestionOf(mail, view) };
+        return await waiting.Hold(mail.Id, member, post, review);
     }
 
-    private async Task<MailOutcome> Post(IncomingMail mail, MemberId member, ThreadView view, EmailedPost post)
+    private async Task<MailOutcome> Post(IncomingMail mail, Viewer author, ThreadView view, EmailedPost post)
     {
+        var member = author.Member;
         const string Repeated = "You sent these very words to this discussion within the last hour. Add something to post them again.";
         if (IsRepeated(view, member, post))
             return await Refuse(mail, member, view.Id, Repeated, post.Words);
-        var command = post.AsCommand(mail.Id, Answered(mail, view));
+        var command = post.AsCommand(mail.Id, Answered(mail, view), view.StanceForPostBy(author));
         var outcome = await door.Execute(Caller.InProcess(member), view.Id, new($"email-{mail.Id}"), command);
         if (MailOutcome.IsWorthRepeating(outcome))
             return new MailOutcome.Later();
         if (outcome is not Outcome.Refused { Refusal: var refusal })
-            return await Finish(mail, member, view.Id, post);
+            return await Finish(mail, author, view, post);
         var reason = refusal == ThreadRefusals.EmptyBody ? EmailChecks.NoText : refusal.Sentence;
         return await Refuse(mail, member, view.Id, string.Join('\n', post.Problems.Prepend(reason)), post.Words);
     }
 
-    private async Task<MailOutcome> Finish(IncomingMail mail, MemberId member, ThreadId thread, EmailedPost post)
+    private async Task<MailOutcome> Finish(IncomingMail mail, Viewer author, ThreadView view, EmailedPost post)
     {
-        await log.Keep(mail.Id, member, post);
-        if (post.Omissions().Any())
-            await answers.Send(member, new PostedMail(member, thread, mail.Id), mail.Id);
+        await log.Keep(mail.Id, author.Member, post);
+        var answer = PostedMail.For(author, view, mail.Id, QuestionOf(mail, view));
+        if (answer.IsOffering || post.Omissions().Any())
+            await answers.Send(author.Member, answer, mail.Id);
         return new MailOutcome.Done();
     }
 
@@ -136,6 +139,11 @@ internal sealed class EmailedReplies(
          let post = reference.Split('.') is [_, var id, ..] ? view.Find(new PostId(id)) : null
          where post is { State: PostState.Standing } && reference == ThreadEmails.ReferenceTo(view.Id, post.Id)
          select post).LastOrDefault();
+
+    private static string? QuestionOf(IncomingMail mail, ThreadView view) =>
+        (from placed in view.Questions
+         where mail.References.Contains(ThreadEmails.ReferenceTo(view.Id, placed.Question), StringComparer.Ordinal)
+         select placed.Question.ToString()).LastOrDefault();
 
     private static MailLink LinkTo(ThreadId thread) => new("Open the discussion", $"/threads/{thread}");
 }

@@ -7,35 +7,69 @@ using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>Shows a member what was posted of her email, and says what was left out.</summary>
+/// <summary>Shows a member what was posted of her email. It says what was left out, and offers what a reply can't do.</summary>
 [MailType("threads.posted-in-part.v1")]
-internal sealed record PostedMail(MemberId Member, ThreadId Thread, string Email) : IMailMessage;
+internal sealed record PostedMail(MemberId Member, ThreadId Thread, string Email) : IMailMessage
+{
+    /// <summary>The question whose buttons it has, as <see cref="AnswerLinks"/> names it.</summary>
+    public string? Offers { get; init; }
 
-internal sealed class PostedMailWriter(IncomingLog log, LiveTopics topics, IGrainFactory grains, AnswerMailWriter answers)
+    internal bool IsOffering => Offers is not null;
+
+    /// <summary>
+    /// A reply to a motion's or poll's email is no answer to it, so one who hasn't answered gets its buttons. Otherwise her first reply in
+    /// a discussion brings those for her stance. Neither is ever read from her words.
+    /// </summary>
+    public static PostedMail For(Viewer author, ThreadView view, string email, string? question)
+    {
+        var mail = new PostedMail(author.Member, view.Id, email);
+        if (question is not null && AskedQuestion.In(view, author, question) is { Picks.IsEmpty: true })
+            return mail with { Offers = question };
+        var isFirst = !view.Posts.Exists(post => post.Author == author.Member && post.IsByEmail && post.Id != EmailedPost.IdOf(email));
+        var takesStance = ThreadRights.MayTakeStance(author.Standing, view.Head!.Group);
+        return isFirst && takesStance ? mail with { Offers = AskedQuestion.OwnStance } : mail;
+    }
+}
+
+internal sealed class PostedMailWriter(
+    IncomingLog log, LiveTopics topics, IGrainFactory grains, AnswerMailWriter answers, AnswerLinks links, MailLinks hub)
     : MailWriter<PostedMail>
 {
-    private const string Subject = "Your reply was posted: check what was left out";
+    private const string Posted = "Your reply was posted";
 
     public override async Task<WrittenMail?> Write(PostedMail message)
     {
         var (member, thread, id) = message;
         if (await log.Find<EmailedPost>(id, member) is not { } email || await Presence.StandingOf(grains, member) is not { } standing)
             return null;
-        var view = (await topics.Read(thread, new(member, standing))).View;
+        var viewer = new Viewer(member, standing);
+        var view = (await topics.Read(thread, viewer)).View;
         if (view?.Find(EmailedPost.IdOf(id)) is not { State: PostState.Standing, Text: { } text } post)
             return null;
-        var link = new MailLink("See what was trimmed", $"/threads/{thread}/email/{post.Id}");
-        var answer = new AnswerMail(member, Subject, string.Join('\n', email.Omissions()), "", link);
-        if (await grains.FactOf(view.Head!.Group) is not { KeepsTextOutOfEmail: false } group)
-            return await answers.Write(answer);
 
-        List<MailBlock> blocks =
-        [
-            MailBlock.Quote("Your post", California.DateAndTime(post.At), text.Body, PostText.Html(text.Body, text.Mentions)),
-            .. post.Attachments.Select(file => MailBlock.Note($"Attached: {file.Name}")),
-        ];
+        // One who checked her email before it was posted has seen what was left out.
+        var omissions = email.Review is null ? string.Join('\n', email.Omissions()) : "";
+        var link = new MailLink("See what was trimmed", $"/threads/{thread}/email/{post.Id}");
+        var answer = new AnswerMail(member, $"{Posted}: check what was left out", omissions, "", link);
+        if (await grains.FactOf(view.Head!.Group) is not { KeepsTextOutOfEmail: false } group)
+            return omissions == "" ? null : await answers.Write(answer);
+
+        var asked = message.Offers is null ? null : await links.Find(viewer, view, message.Offers);
+        List<MailBlock> blocks = [];
+        if (asked is not null)
+            blocks.AddRange([MailBlock.Paragraph(Invitation(asked)), .. await links.Buttons(asked, hub.RequiredOrigin)]);
+        blocks.Add(MailBlock.Quote("Your post", PostDetails.Of(view, post), text.Body, PostText.Html(text.Body, text.Mentions)));
+        blocks.AddRange(post.Attachments.Select(file => MailBlock.Note($"Attached: {file.Name}")));
+        answer = answer with { About = $"{group.Name} · {view.Head.Title}" };
+        var open = new MailLink("Open the discussion", $"/threads/{thread}#post-{post.Id}");
+        if (omissions == "")
+            return asked is null ? null : await answers.Write(answer with { Subject = Posted, Button = open }, blocks);
         if (ReplyPart.Join(email.PartsIn(view).Where(part => part.Kind == PartKind.NewSignature)) is [_, ..] signature)
             blocks.Add(MailBlock.Quote("Left out", "as a signature or disclaimer", signature));
-        return await answers.Write(answer with { About = $"{group.Name} · {view.Head.Title}" }, blocks);
+        return await answers.Write(answer, blocks);
     }
+
+    private static string Invitation(AskedQuestion asked) => asked.Question is { } question
+        ? $"Your reply doesn’t count as an answer to the {question.Noun()} “{asked.Words}”. To answer it, press a button."
+        : "What is your stance in this discussion? It is counted in the overview, and marks your later posts.";
 }

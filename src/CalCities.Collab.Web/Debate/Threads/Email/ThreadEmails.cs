@@ -6,6 +6,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.Options;
 
@@ -23,6 +24,9 @@ internal sealed class ThreadEmails(
     /// <summary>The id by which an email's reply names the post that it answers.</summary>
     public static string ReferenceTo(ThreadId thread, PostId post) => $"post.{post}.{thread}";
 
+    /// <summary>The id by which a reply shows that it answers the email of a motion or poll.</summary>
+    public static string ReferenceTo(ThreadId thread, GroupQuestion question) => $"card.{question}.{thread}";
+
     public async Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows)
     {
         if ((await topics.Read(new ThreadId(rows[0].Notice.Subject.Key), reader.Viewer)).View is not { Head: { } head } view)
@@ -30,12 +34,13 @@ internal sealed class ThreadEmails(
         rows = rows.RemoveAll(row => ThreadNotices.PostOf(row.Notice) is { } post && view.Find(post) is not { State: PostState.Standing });
         if (rows.Any(row => row.Type.IsBatched) && await HasStopped(reader.Viewer, rows[0].Notice.Subject))
             rows = rows.RemoveAll(row => row.Type.IsBatched);
+        foreach (var request in rows.Where(row => row.Type == AskingNotices.Requested).ToList())
+        {
+            if (!await IsOwed(reader.Viewer, view, request))
+                rows = rows.Remove(request);
+        }
+
         if (rows.IsEmpty || await grains.FactOf(head.Group) is not { } group)
-            return null;
-        var asked = rows is [var only] ? await links.Find(reader.Viewer, view, AskingNotices.QuestionOf(only.Notice)) : null;
-        // Someone who has answered is emailed only to correct an earlier email.
-        var isOwed = asked is not null && (rows[0].IsFollowUp || !asked.Open.IsAnsweredBy(reader.Viewer.Member));
-        if (rows[0].Type == AskingNotices.Requested && !isOwed)
             return null;
         var button = reader.Link("Open the discussion", rows[0].Notice.Address);
         if (group.KeepsTextOutOfEmail)
@@ -44,14 +49,58 @@ internal sealed class ThreadEmails(
             return new($"There is something new for you in {group.Name}.", [why], button);
         }
 
-        if (asked is not null)
-            return await links.Email(reader, asked, rows[0].Notice.Sentence);
-        var posts = rows.Select(row => ThreadNotices.PostOf(row.Notice)).OfType<PostId>().Distinct().Select(id => view.Find(id)!).ToList();
-        var heading = HeadingOf(rows, posts.Count, head.Title);
+        var posts = rows.Select(row => PostOf(view, row.Notice)).OfType<PostView>().DistinctBy(post => post.Id).ToList();
+        var questions = rows.Select(row => AskingNotices.QuestionOf(row.Notice)).OfType<GroupQuestion>().Distinct().ToList();
+        var heading = HeadingOf(rows, rows.Select(row => ThreadNotices.PostOf(row.Notice)).OfType<PostId>().Distinct().Count(), head.Title);
         var blocks = BlocksOf(reader, view, posts).Concat(rows.Where(row => ThreadNotices.PostOf(row.Notice) is null)
-            .SelectMany(row => Other(view, row, isHeading: row.Notice.Sentence == heading)));
+            .SelectMany(row => Other(view, row, isHeading: row.Notice.Sentence == heading))).ToList();
+        foreach (var question in questions)
+            blocks.AddRange(await QuestionBlocks(reader, view, question, group.SoundingsAreOff));
         var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(topics, reader.Viewer, head, group.Name) };
-        return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, group.Name) : email;
+        return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, questions, group.Name) : email;
+    }
+
+    /// <summary>A chair's request is emailed while it is open. Someone who has answered gets it only to correct an earlier email.</summary>
+    private async Task<bool> IsOwed(Viewer viewer, ThreadView view, InboxRow request) =>
+        await links.Find(viewer, view, $"{AskingNotices.QuestionOf(request.Notice)}") is { Request: not null } asked
+        && (request.IsFollowUp || asked.Picks.IsEmpty);
+
+    /// <summary>To the group that a discussion was moved to, it is a new one, so they get its first post.</summary>
+    private static PostView? PostOf(ThreadView view, Notice notice)
+    {
+        if (notice.Type == RepairNotices.Moved)
+            return view.Posts.Find(post => post.State == PostState.Standing);
+        return ThreadNotices.PostOf(notice) is { } id ? view.Find(id) : null;
+    }
+
+    /// <summary>A motion's or poll's words, a motion's debate in short, and the reader's buttons.</summary>
+    private async Task<IEnumerable<MailBlock>> QuestionBlocks(
+        MailReader reader, ThreadView view, GroupQuestion question, bool areSoundingsOff)
+    {
+        if (AskedQuestion.In(view, reader.Viewer, $"{question}") is not { } shown)
+            return [];
+        List<MailBlock> blocks = [MailBlock.Paragraph(shown.Motion is null ? shown.Words : $"The motion: “{shown.Words}”")];
+        if (shown.Motion is { } motion)
+            blocks.AddRange(DebateInShort(view, areSoundingsOff ? default : StanceTally.Of(motion)));
+        if (await links.Find(reader.Viewer, view, $"{question}") is not { } asked)
+            return shown.Poll is null ? blocks : blocks.Append(MailBlock.Bullets([.. shown.Choices]));
+        if (asked.Motion is not null)
+            blocks.Add(MailBlock.Paragraph("Do you support this motion as it is worded?"));
+        return blocks.Concat(await links.Buttons(asked, reader.Origin));
+    }
+
+    private static IEnumerable<MailBlock> DebateInShort(ThreadView view, StanceTally answers)
+    {
+        if (answers.Total > 0)
+            yield return MailBlock.Paragraph($"Answers to it so far: {StanceWords.Counts(answers)}.");
+        if (StanceTally.Of(view) is { Total: > 0 } stances)
+            yield return MailBlock.Paragraph($"Stances in the discussion: {StanceWords.Counts(stances)}.");
+        foreach (var (side, post) in LeadingPosts.Of(view))
+        {
+            var (_, body, mentions) = post.Text!;
+            var why = StanceWords.Name(side) + (post.Agreements.IsEmpty ? "" : ": the post that this side most agrees with");
+            yield return MailBlock.Quote(post.By.DisplayName, why, body, PostText.Html(body, mentions));
+        }
     }
 
     /// <summary>Unsubscribing also stops the batch that is already waiting.</summary>
@@ -60,6 +109,8 @@ internal sealed class ThreadEmails(
 
     private static string HeadingOf(ImmutableArray<InboxRow> rows, int posts, string title)
     {
+        if (rows.LastOrDefault(row => AskingNotices.QuestionOf(row.Notice) is not null) is { } asking)
+            return (rows.LastOrDefault(row => row.Type == AskingNotices.Requested) ?? asking).Notice.Sentence;
         if (rows[0].Type == ThreadNotices.Started)
             return $"New discussion: {title}";
         if (rows.Length == 1 || posts == 1)
@@ -68,15 +119,18 @@ internal sealed class ThreadEmails(
     }
 
     private async Task<NoticeEmail> AsConversation(
-        NoticeEmail email, MailReader reader, ThreadView view, List<PostView> posts, string group)
+        NoticeEmail email, MailReader reader, ThreadView view, List<PostView> posts, List<GroupQuestion> questions, string group)
     {
         var (head, only) = (view.Head!, posts is [var one] ? one : null);
         var replyTo = await ReplyAddress(reader, view);
         var readers = head.Readers == Readers.AllMembers ? "All members of the league" : $"{group} and league staff";
-        string[] references = only is null ? [$"thread.{view.Id}"] : [$"thread.{view.Id}", ReferenceTo(view.Id, only.Id)];
+        List<string> references = [$"thread.{view.Id}", .. questions.Select(question => ReferenceTo(view.Id, question))];
+        if (only is not null)
+            references.Add(ReferenceTo(view.Id, only.Id));
+        var prefix = posts is [{ Number: 1 }, ..] ? "" : "Re: ";
         return email with
         {
-            Subject = $"{(posts is [{ Number: 1 }, ..] ? "" : "Re: ")}[{group}] {head.Title}",
+            Subject = questions.Count > 0 ? $"[{group}] {email.Heading}" : $"{prefix}[{group}] {head.Title}",
             Blocks = replyTo is null
                 ? email.Blocks
                 : email.Blocks.Add(MailBlock.Note($"Reply to this email to post in the discussion. {readers} can read your post.")),
@@ -84,7 +138,7 @@ internal sealed class ThreadEmails(
             {
                 Author = only?.By.DisplayName,
                 ReplyTo = replyTo,
-                Conversation = new(group, head.Group.Value, references),
+                Conversation = new(group, head.Group.Value, [.. references]),
             },
         };
     }
@@ -111,7 +165,7 @@ internal sealed class ThreadEmails(
         foreach (var post in shown)
         {
             var (_, body, mentions) = post.Text!;
-            yield return MailBlock.Quote(post.By.DisplayName, Details(view, post), body, PostText.Html(body, mentions));
+            yield return MailBlock.Quote(post.By.DisplayName, PostDetails.Of(view, post), body, PostText.Html(body, mentions));
             if (post.Passage is not null)
                 yield return MailBlock.Note("It quotes a passage of the bill, which you can read in the hub.");
             MailLink[] files =
@@ -122,18 +176,6 @@ internal sealed class ThreadEmails(
             if (files.Length > 0)
                 yield return MailBlock.Links(files);
         }
-    }
-
-    private static string Details(ThreadView view, PostView post)
-    {
-        var answered = (post.Quote?.Of ?? post.InReplyTo) is { } earlier ? view.Find(earlier) : null;
-        string?[] details =
-        [
-            California.DateAndTime(post.At),
-            post.Stance == Stance.None || post.IsStanceOfEarlierText ? null : StanceWords.Name(post.Stance),
-            answered is null ? null : $"{(post.InReplyTo is null ? "quoting" : "replying to")} {answered.By.DisplayName}",
-        ];
-        return string.Join(" · ", details.OfType<string>());
     }
 
     /// <summary>An outcome is given whole. The other notices' excerpts only name the group.</summary>

@@ -99,9 +99,13 @@ internal sealed class WaitingEmails(
 
         var post = email.Post with { Words = words, Attachments = files, Review = review with { State = ReviewState.Posted } };
         var answered = review.Answers is { } id && email.View?.Find(id) is { State: PostState.Standing } standing ? standing : null;
-        var outcome = await door.Execute(caller, review.Thread, new($"email-{email.Id}"), post.AsCommand(email.Id, answered));
-        if (outcome is Outcome.Recorded)
-            await log.Keep(email.Id, email.Author.Member, post);
+        var command = post.AsCommand(email.Id, answered, email.View?.StanceForPostBy(email.Author) ?? Stance.None);
+        var outcome = await door.Execute(caller, review.Thread, new($"email-{email.Id}"), command);
+        if (outcome is not Outcome.Recorded)
+            return outcome;
+        await log.Keep(email.Id, email.Author.Member, post);
+        if (email.View is { } view && PostedMail.For(email.Author, view, email.Id, review.Question) is { IsOffering: true } mail)
+            await answers.Send(email.Author.Member, mail, $"{email.Id}/posted");
         return outcome;
     }
 

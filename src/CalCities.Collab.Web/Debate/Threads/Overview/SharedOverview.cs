@@ -16,10 +16,6 @@ public sealed record PostLine(PostId Id, int Number, string By, string Words)
         Known.Get(post.Text!, text => new(post.Id, post.Number, post.By.DisplayName, PostWords.Short(text.Body, MaxWords)));
 }
 
-/// <summary>How many people hold a stance.</summary>
-[StructLayout(LayoutKind.Auto)]
-public readonly record struct SideCount(Stance Stance, int People);
-
 /// <summary>How many people began with one stance and hold another now.</summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct StanceMove(Stance From, Stance To, int People);
@@ -38,7 +34,7 @@ public sealed record QuestionLine(PostLine Post, int Others, int Replies);
 /// has not changed stays the same array, so a page can pass over it.
 /// </summary>
 internal sealed record SharedOverview(
-    ImmutableArray<SideCount> Sides, ImmutableArray<StanceMove> Moves, ImmutableArray<PointLine> Common, int MoreCommon,
+    StanceTally Stances, ImmutableArray<StanceMove> Moves, ImmutableArray<PointLine> Common, int MoreCommon,
     ImmutableArray<PointLine> OfSides, ImmutableArray<QuestionLine> Questions, int OpenQuestions, int AnsweredQuestions)
 {
     /// <summary>Enough to grasp in a minute; the filter "Most agreed" has the rest.</summary>
@@ -61,7 +57,7 @@ internal sealed record SharedOverview(
             .Select(move => new StanceMove(move.Key.First, move.Key.Stance, move.Value))
             .OrderByDescending(move => move.People).ThenBy(move => move.From).ThenBy(move => move.To);
         return new(
-            Reuse(before?.Sides, CommonGround.Sides.Select(stance => new SideCount(stance, view.Count(stance)))),
+            StanceTally.Of(view),
             Reuse(before?.Moves, moves),
             Reuse(before?.Common, ground.Points.Take(MaxCommon).Select(point => Point(point.Post, point.Shares))),
             Math.Max(0, ground.Points.Length - MaxCommon),

@@ -1,9 +1,11 @@
-// The browser's part of reading a thread: it keeps the place while posts come and go, and leads to a post or to the writing box.
+// The browser's part of reading a thread: it leads to a post or to the writing box, and returns to the reader's place.
+import { countArrivals } from './arrivals.js';
 import { showPositions } from './bill-positions.js';
 import { call, pageIsShown } from './circuit.js';
 import { actionOf } from './patch.js';
 import { deliverTo, notify } from './presses.js';
 import { markReading } from './reading.js';
+import { Steady } from './steady.js';
 import { openTab, upperEdge } from './threads.js';
 
 /** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
@@ -11,52 +13,25 @@ export async function follow(room, owner) {
     await pageIsShown;
     room.leave?.();   // the answer to a first call was lost with the line
     const posts = room.querySelector('ol.posts');
-    const [section, card] = [room.closest('section'), room.parentElement];
-    const writingBox = () => card.querySelector(':scope > .composer');
+    const [section, card] = [room.closest('section'), room.parentElement], dock = card.querySelector('.dock');
+    const writingBox = () => card.querySelector('.dock > .composer');
     const listening = new AbortController();
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
     const delivery = deliverTo(section, owner);
     const positions = new Map();
-    let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
-    // We keep the scroll position ourselves, because Safari has no scroll anchoring.
-    document.documentElement.style.overflowAnchor = 'none';
+    let sought = null, focused = null, pressed = null, wasAtEnd = true, steady = null;
 
     const top = element => element.getBoundingClientRect().top;
 
-    function keep(element) {
-        kept = element ? { element, top: top(element), at: scrollY } : null;
-    }
+    /** The writing box covers what is behind it. */
+    const lowerEdge = () => top(dock) > 0 ? Math.min(innerHeight, top(dock)) : innerHeight;
 
-    const saveAnchor = () => keep(scrollAnchor());
-
-    /** What the reader is working in, else the end of the posts if they can see it, else the first post in sight. */
-    function scrollAnchor() {
-        const [last, active] = [card.querySelector(':scope > .writing'), document.activeElement];
-        if (active?.closest('.post-filters')) return card;
-        const used = scrollsOutsidePosts(active) ? active : active?.closest('.question-card, li.post');
-        if (used && inSight(used)) return used;
-        if (top(last) > 0 && top(last) < lowerEdge()) return last;
-        return [...posts.children].find(inSight) ?? last;
-    }
-
-    /** The title bar stays in place, and so does the overview while it is beside the posts. */
-    function scrollsOutsidePosts(element) {
-        return section.contains(element) && !card.contains(element) && !element.closest('.thread-bar')
-            && !(element.closest('.about') && card.offsetParent);
-    }
-
-    /** A docked writing box covers what is behind it. */
-    function lowerEdge() {
-        const box = writingBox();
-        return box && top(box) > 0 ? Math.min(innerHeight, top(box)) : innerHeight;
-    }
-
-    const inSight = element => {
-        const { top, bottom } = element.getBoundingClientRect();
-        return bottom > upperEdge(section) + 8 && top < innerHeight;
-    };
+    /** Where something new is put: near the top, so that there is room below it for more. */
+    const readingLine = () => upperEdge(section) + (lowerEdge() - upperEdge(section)) / 6;
 
     const marks = markReading(room, posts, owner, lowerEdge);
+    const arrivals = countArrivals(section, { lowerEdge, isHiding: () => !!steady?.isHiding, goTo: anchor => seek(anchor, readingLine()) });
+    steady = new Steady(section, () => upperEdge(section), () => { arrivals.update(); reportAtEnd(); marks.look(); });
 
     function reportAtEnd() {
         const last = posts.lastElementChild;
@@ -66,34 +41,25 @@ export async function follow(room, owner) {
         call(owner, 'AtEnd', isAtEnd).catch(() => { });
     }
 
-    let moved = false;
-    on(window, 'scroll', () => {
-        if (moved) return;
-        moved = true;
-        requestAnimationFrame(() => { moved = false; saveAnchor(); reportAtEnd(); marks.look(); });
-    }, { passive: true });
-    on(window, 'resize', () => { saveAnchor(); marks.look(); });
-    for (const name of ['focusin', 'input']) on(section, name, saveAnchor);
-    // A press above the posts may unfold something and push them down. Not every browser gives the pressed button the focus.
-    const keepPressed = ({ target }) => keep(scrollsOutsidePosts(target) ? target : scrollAnchor());
-    for (const name of ['click', 'pressed']) on(section, name, keepPressed, { capture: true });
-    on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
+    on(document, 'visibilitychange', () => { marks.tell(); marks.look(); arrivals.onVisibilityChange(); });
+    on(dock, 'showarrivals', () => { if (!arrivals.goToFirst()) steady.release(); });
+
+    // An agreement is with the whole text, so it isn't taken while part of an edit is held back.
+    on(window, 'click', event => {
+        const agree = event.target.closest?.('.words[data-held="cut"] ~ .actions [data-press^="agree "]');
+        if (!agree) return;
+        event.stopPropagation();
+        steady.ask(agree);
+        steady.release();
+        const note = notify('This post was just edited. Read it, then press Agree again.');
+        setTimeout(() => note.remove(), 6000);
+    }, { capture: true });
 
     const watching = new MutationObserver(() => {
-        // Who has neither scrolled nor touched the discussion is reading what stands above it, and that may still be loading.
-        const readsAbove = scrollY === 0 && !section.contains(document.activeElement) && !document.querySelector('.talk-page');
-        if (kept?.element.isConnected && !readsAbove) {
-            // Measured in the page, not the window: one may have scrolled in this frame. Unless the page is now too short for that place.
-            const scrolled = kept.at > document.documentElement.scrollHeight - innerHeight ? 0 : scrollY - kept.at;
-            const shift = kept.element.getBoundingClientRect().top - kept.top + scrolled;
-            if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: 'instant' });
-        }
         refocus();
         showPositions(posts, positions);
         if (sought) show(...sought);
-        saveAnchor();
-        reportAtEnd();
-        marks.look();
+        if (document.hidden) arrivals.update();   // a hidden tab has no frames
     });
     watching.observe(section, { childList: true, subtree: true, characterData: true });
 
@@ -102,22 +68,23 @@ export async function follow(room, owner) {
         return anchor.startsWith('number-') ? posts.querySelector(`[data-row="${anchor.slice(7)}"]`) : document.getElementById(anchor);
     }
 
-    /** Leads to a post or card. With `at`, it is put back where it was on the screen. */
+    /** Leads to a post or card. With `at`, it is put so far down the window. */
     function show(anchor, at) {
         const target = find(anchor);
         sought = target ? null : [anchor, at];
         if (!target) return;
         openTab(section, 'posts');
         if (at === undefined) {
+            steady.release();
             target.scrollIntoView({ block: target.offsetHeight > innerHeight / 2 ? 'start' : 'center', behavior: 'instant' });
             target.classList.remove('found');
             void target.offsetWidth;   // begins the highlight anew
             target.classList.add('found');
         } else {
-            scrollBy({ top: top(target) - at, behavior: 'instant' });
+            steady.scrollTo(target, at);
         }
         if (at === undefined || !document.activeElement.closest('.composer')) target.focus({ preventScroll: true });
-        saveAnchor();
+        steady.look();
     }
 
     async function seek(anchor, at) {
@@ -161,13 +128,17 @@ export async function follow(room, owner) {
         on(section, name, ({ target }) => { if (target.closest('.post-filters')) scrollTo({ top: 0, behavior: 'instant' }); });
     }
 
-    // The docked box can be far from the end, where the writer's post appears. Someone who replied goes on reading.
-    on(card, 'posted', ({ detail: { post, isReply } }) => {
-        const last = card.querySelector(':scope > .writing');
-        if (top(last) <= lowerEdge() && find(`post-${post}`)) return;
-        if (!isReply) return last.scrollIntoView({ block: 'end', behavior: 'instant' });
-        const note = notify('Your reply is posted at the end.', 'Go to it', () => seek(`post-${post}`));
-        setTimeout(() => note.remove(), 6000);
+    // A new post appears at the end, so the page goes there with the press, not when the hub answers. Someone who replies goes on reading.
+    on(dock, 'posting', () => {
+        const end = room.getBoundingClientRect().bottom, isDocked = getComputedStyle(dock).position === 'sticky';
+        if (isDocked && end > lowerEdge() - 150) steady.scrollTo(room, top(room) - end + (upperEdge(section) + lowerEdge()) / 2);
+    });
+
+    // The page may have shown only earlier posts, or a filter's.
+    on(dock, 'posted', ({ detail: { post, isReply } }) => {
+        const row = find(`post-${post}`);
+        steady.release();
+        if (!isReply && row && (top(row) > lowerEdge() || top(row) < upperEdge(section))) steady.scrollTo(row, readingLine());
     });
 
     function write() {
@@ -201,17 +172,18 @@ export async function follow(room, owner) {
     }
     on(window, 'popstate', arrive);
 
-    const unread = !arrive() && section.matches('.debate') && !location.hash && scrollY === 0 && posts.querySelector('.unread-mark');
+    const hasReturned = !document.hidden && arrivals.onVisibilityChange();
+    const unread = !hasReturned && !arrive() && section.matches('.debate') && !location.hash && scrollY === 0
+        && posts.querySelector('.unread-mark');
     if (unread && top(unread) > lowerEdge() - 120) unread.scrollIntoView({ behavior: 'instant' });
-    saveAnchor();
+    steady.look();
     showPositions(posts, positions);
-    marks.look();
     room.leave = () => {
         watching.disconnect();
+        steady.stop();
         marks.stop();
         delivery.stop();
         listening.abort();
-        document.documentElement.style.overflowAnchor = '';
     };
 
     return { show, stop: room.leave };

@@ -41,7 +41,7 @@ export function markReading(room, posts, owner, lowerEdge) {
     /** The numbers of the posts of which half, or some lines, can be seen. */
     function onScreen() {
         const edge = lowerEdge();
-        return [...posts.children].flatMap(post => {
+        return [...posts.children].filter(post => post.dataset.held !== 'new').flatMap(post => {
             const { top, bottom, height } = post.getBoundingClientRect();
             return Math.min(bottom, edge) - Math.max(top, 0) > Math.min(height / 2, 150) ? [numberOf(post)] : [];
         });

@@ -16,7 +16,7 @@ internal static class ProposalRecord
         ThreadEvent.ChangeDeclined e => $"Declined change {e.Suggestion} to proposed motion {e.Proposal}",
         ThreadEvent.ChangeWithdrawn e => $"Withdrew change {e.Suggestion} to proposed motion {e.Proposal}",
         ThreadEvent.Sounded { Answer: { } answer } e =>
-            $"Answered “{SupportWords.Of(answer)}” to version {e.Version} of proposed motion {e.Proposal}",
+            $"Answered “{StanceWords.Name(answer)}” to version {e.Version} of proposed motion {e.Proposal}",
         ThreadEvent.Sounded e => $"Took back the answer to proposed motion {e.Proposal}",
         ThreadEvent.PollOpened { Replaces: { } earlier } e => $"Started straw poll {e.Poll} as a correction of poll {earlier}",
         ThreadEvent.PollOpened e => $"Started straw poll {e.Poll}",

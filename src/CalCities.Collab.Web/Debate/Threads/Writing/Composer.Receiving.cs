@@ -130,18 +130,17 @@ public sealed partial class Composer
     /// <summary>An edit sets its post's agreements aside, so one that changes nothing is not sent.</summary>
     private bool IsUnchanged(Draft draft) => Editing is { IsStanceOfEarlierText: false, Text: { } text }
         && text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length
-        && (!TakesStance || draft.Stance == Editing.Stance);
+        && (Mark == Stance.None || draft.Stance != Mark);
 
     /// <summary>What the writer is asked once, before a second press sends the draft as it is.</summary>
     private async Task<string?> DoubtAbout(Draft draft)
     {
-        List<string> doubts = [];
         var rest = (await Mentioned(draft)).Aggregate(draft.Text, (text, one) => text.Replace($"@{one[0]}", "", StringComparison.Ordinal));
-        if (TypedMention.Match(rest) is { Success: true } typed)
-            doubts.Add($"“{typed.Value}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @.");
-        if (Editing is { Stance: not Stance.None } && draft.Stance == Editing.Stance && !IsUnchanged(draft))
-            doubts.Add($"This post is marked {StanceWords.Name(draft.Stance)}. If the new text says otherwise, change its stance.");
-        return doubts.Count == 0 ? null : $"{string.Join(' ', doubts)} To send it as it is, press {Labels.Button} again.";
+        var before = Editing?.Text?.Body ?? "";
+        if (TypedMention.Matches(rest).FirstOrDefault(one => !before.Contains(one.Value, StringComparison.Ordinal)) is not { } typed)
+            return null;
+        return $"“{typed.Value}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @. "
+            + $"To send it as it is, press {Labels.Button} again.";
     }
 
     private Revision PreviewOf(Draft draft) =>

@@ -44,8 +44,8 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>The post whose text is being replaced; null for a new post.</summary>
     [Parameter] public PostView? Editing { get; set; }
 
-    /// <summary>False for those who serve the group without a vote.</summary>
-    [Parameter] public bool TakesStance { get; set; } = true;
+    /// <summary>What a check box offers to mark the post with: a new one as a question, an edited one with a new stance.</summary>
+    [Parameter] public Stance Mark { get; set; } = Stance.Question;
 
     /// <summary>The box then shows only while it holds a text.</summary>
     [Parameter] public bool IsClosed { get; set; }
@@ -74,7 +74,7 @@ public sealed partial class Composer : ScriptComponent
     {
         (not null, _) => ("New text of your post", "Save"),
         (_, true) => ("First post", "Start the discussion"),
-        _ => ("Write to the committee", "Post"),
+        _ => ("Write to the group", "Post"),
     };
 
     /// <summary>Where the post would go. A press carries what this was when it was made.</summary>
@@ -82,9 +82,12 @@ public sealed partial class Composer : ScriptComponent
 
     private string Part(string name) => $"{name}-{id}";
 
-    /// <summary>The command that makes a new post of a draft.</summary>
-    internal static ThreadCommand.Post PostOf(Draft draft) =>
-        new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions) { Attachments = draft.Attachments };
+    /// <summary>The command that makes a new post of a draft. Unless it is a question, it has its writer's stance.</summary>
+    internal static ThreadCommand.Post PostOf(Draft draft, Stance writers) =>
+        new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance == Stance.Question ? draft.Stance : writers, draft.Text, draft.Mentions)
+        {
+            Attachments = draft.Attachments,
+        };
 
     private async Task CancelEdit()
     {
@@ -96,9 +99,9 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>It shows nothing of the thread, so others' posts don't render it.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
-        var before = (TakesStance, Editing, Group, Readers, IsClosed);
+        var before = (Mark, Editing, Group, Readers, IsClosed);
         parameters.SetParameterProperties(this);
-        return before == (TakesStance, Editing, Group, Readers, IsClosed)
+        return before == (Mark, Editing, Group, Readers, IsClosed)
             ? Task.CompletedTask
             : base.SetParametersAsync(ParameterView.Empty);
     }
@@ -115,7 +118,7 @@ public sealed partial class Composer : ScriptComponent
         }
 
         (key, attachments) = (saved?.Command.Value.Split('-')[^1] ?? key, saved?.Attachments ?? []);
-        var (stance, known) = ($"{saved?.Stance ?? Editing?.Stance ?? Stance.None}", await Mentioned(saved));
+        var (stance, known) = ($"{saved?.Stance ?? Stance.None}", await Mentioned(saved));
         var settings = new
         {
             place = $"{Me}:{Place}",

@@ -1,8 +1,10 @@
 // The writing box. It holds the draft, and works before the page is live: Post goes into the queue of presses.
 import { after, call, line, pageIsShown } from './circuit.js';
+import { showCitation, showWaiting } from './composer-parts.js';
 import { draftKeys, storedDraft } from './drafts.js';
 import { format } from './formatting.js';
 import { suggestNames } from './mentions.js';
+import { takeFiles } from './pasted-files.js';
 import { newId, queueAt } from './press-queue.js';
 import { notify, setText } from './presses.js';
 
@@ -14,21 +16,21 @@ import { notify, setText } from './presses.js';
  * @property {string} key The ids of the post and its command are made from it.
  * @property {number} revision The time of its last change. A citation's revision counts its post's edits instead.
  * @property {string} text
- * @property {string} stance
+ * @property {string} stance What its check box marks it with, or "None".
  * @property {[string, string][]} known The names and ids of those who were picked for a mention.
  * @property {Citation | null} citation
  */
 
 // A circuit takes 32 KiB a message; 2,500 characters are at most 15,000 bytes, even where every one is escaped.
 const part = /[\s\S]{1,2500}/gu;
-const maxMentions = 10;
+const maxMentions = 10, blank = { text: '', stance: 'None', known: [], citation: null };
 const newKey = () => newId().slice(0, 20);
 
 /** @param {number} number */
 const count = number => number.toLocaleString('en-US');
 
-/** The hub tidies white space and control characters. @param {string | null} posted @param {string} typed */
-const isSameText = (posted, typed) => new Set([posted, typed].map(text => text?.normalize().replace(/[\s\p{C}]/gu, ''))).size === 1;
+/** The hub tidies white space and control characters. @param {string | null} text */
+const lettersOf = text => text?.normalize().replace(/[\s\p{C}]/gu, '');
 
 class Composer {
     /** Null until the page is live. @type {Owner | null} */
@@ -51,14 +53,15 @@ class Composer {
         this.settings = settings;
         this.root = root;
         this.box = /** @type {HTMLTextAreaElement} */ (this.find('textarea'));
-        this.choice = root.querySelector('select');
         this.stored = storedDraft(`draft ${settings.place}`);
         this.queue = queueAt(settings.place);
+        this.others = settings.isEdit ? null : queueAt(root.closest('[data-topic]')?.getAttribute('data-topic') ?? '');
+        if (this.others) [this.queue.waitsFor, this.others.waitsFor] = [this.others, this.queue];
         this.verb = this.find('[data-part="post"]').textContent;
         this.done = settings.isEdit ? 'saved' : 'posted';
 
         // The newer of the hub's draft and this browser's, and after it what was typed before this script was there.
-        const own = carried ?? this.stored.read(), { value, defaultValue } = this.box, chosen = this.choice?.value ?? 'None';
+        const own = carried ?? this.stored.read(), { value, defaultValue } = this.box;
         /** @type {Draft} */
         this.draft = { ...saved, text: defaultValue, ...own?.revision >= saved.revision && own };
         /** @type {number} The revision that the hub has. */
@@ -66,8 +69,7 @@ class Composer {
         this.mentions = new Map([...saved.known, ...this.draft.known]);
         if (this.draft.text !== defaultValue) this.box.value = this.draft.text + (value === defaultValue ? '' : `\n${value}`);
         if (this.box.textLength && document.activeElement !== this.box) this.box.selectionStart = this.box.textLength;
-        // Setting a list, even to the value that it has, can move a screen reader there.
-        if (this.choice && chosen === 'None' && this.draft.stance !== chosen) this.choice.value = this.draft.stance;
+        if (this.mark?.value === this.draft.stance) this.mark.checked = true;
         this.names = suggestNames({
             box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.mentions,
             owner: () => this.owner, taken: () => this.readFields(), warn: (/** @type {string} */ sentence) => this.say(sentence),
@@ -87,6 +89,11 @@ class Composer {
     /** @param {string} selector */
     find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
 
+    get mark() { return /** @type {HTMLInputElement | null} */ (this.root.querySelector('[data-part="mark"]')); }
+
+    /** The press of Post whose text is still in the box. Those that have left it carry their own draft. */
+    get pending() { return this.queue.waiting.find(press => !press.command.draft)?.command; }
+
     listen() {
         /** @param {EventTarget} target @param {string} types @param {(event: any) => void} act */
         const on = (target, types, act, capture = false) => {
@@ -100,7 +107,10 @@ class Composer {
         on(window, 'pagehide', () => { this.readFields(); this.save(); });
         on(window, 'presses', () => this.draw());
         on(window, 'beforeresume', () => { this.owner = null; });   // it ended with its circuit
-        on(document, 'rowschanged', () => this.draw());
+        on(document, 'rowschanged', () => {
+            this.draw();
+            if (document.getElementById(`post-${this.draft.key}`)) this.leaveIfPosted();
+        });
         on(box, 'blur', () => setTimeout(names.close, 200));
         on(box, 'beforeinput', event => {
             const added = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
@@ -108,13 +118,7 @@ class Composer {
             event.preventDefault();
             this.say(`That would be more than ${count(maxSaved)} characters. A post holds ${count(maxPosted)}: paste less, or link to it.`);
         });
-        // Word and Excel put a picture of the text on the clipboard too. A copied file may come with its name as text.
-        on(box, 'paste', event => {
-            const text = event.clipboardData?.getData('text/plain'), files = event.clipboardData?.files;
-            if (!text || (files.length && text.includes(files[0].name))) this.attach(event, files);
-        });
-        on(root, 'dragover', event => { if (event.dataTransfer.types.includes('Files')) event.preventDefault(); });
-        on(root, 'drop', event => this.attach(event, event.dataTransfer.files));
+        takeFiles(root, { isConnected: () => !!this.owner && !line.isDown, say: words => this.say(words), on });
         on(box, 'keydown', event => {
             if (names.isOpen()) return names.press(event);
             if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -124,29 +128,15 @@ class Composer {
             this.shortcut = { text: box.value, at: event.timeStamp };
             this.post();
         });
-        // On a phone the box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.
-        on(root, 'focusin input', () => root.toggleAttribute('data-open', true));
-        on(window, 'click', event => root.toggleAttribute('data-open', event.composedPath().includes(root)), true);
-    }
-
-    /** Hands pasted or dropped files to the Attach field. @param {Event} event @param {FileList} [files] */
-    attach(event, files) {
-        if (!files?.length) return;
-        event.preventDefault();
-        const chooser = /** @type {HTMLInputElement | null} */ (this.root.querySelector('[type="file"]'));
-        if (!chooser) return this.say('A file can’t be added to an earlier post. Attach it to a reply.');
-        if (!this.owner || line.isDown) return this.say('Nothing was attached, because this page is not connected yet. Try again.');
-        const copy = new DataTransfer();   // the event's own list is emptied when it ends
-        for (const file of files) copy.items.add(file);
-        chooser.files = copy.files;
-        chooser.dispatchEvent(new Event('change', { bubbles: true }));
-        this.root.toggleAttribute('data-open', true);
+        // The box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.
+        on(box, 'focusin input click', () => root.toggleAttribute('data-open', true));
+        on(window, 'click', ({ target }) => { if (!target.closest('.dock, .composer')) root.removeAttribute('data-open'); }, true);
     }
 
     readFields() {
         cancelAnimationFrame(this.frame);
         this.frame = 0;
-        const text = this.box.value, stance = this.choice?.value || 'None';
+        const text = this.box.value, stance = this.mark?.checked ? this.mark.value : 'None';
         if (text === this.draft.text && stance === this.draft.stance) return;
         if (text.length <= this.settings.maxPosted && !this.queue.waiting.length) this.say('');
         this.change({ text, stance });
@@ -163,30 +153,23 @@ class Composer {
     change(changes) {
         this.draft = { ...this.draft, ...changes, known: [...this.mentions], revision: Math.max(Date.now(), this.draft.revision + 1) };
         this.stored.write(this.draft);
-        if (this.queue.waiting.length && !this.queue.isSending) this.say(`Press ${this.verb} again to send it with your changes.`);
+        if (this.pending && !this.queue.isSending) this.say(`Press ${this.verb} again to send it with your changes.`);
         this.draw();
         this.saveSoon();
     }
 
     draw() {
         const { text: { length }, citation } = this.draft, most = this.settings.maxPosted;
-        const isPending = this.queue.waiting[0]?.command.revision === this.draft.revision;
-        let status = length > most * 0.8 ? `${count(length)} of ${count(most)}` : '';
-        if (length > most) status = `${count(length - most)} characters too long`;
-        setText(this.find('[data-part="count"]'), status);
+        const isPending = this.pending?.revision === this.draft.revision;
+        showWaiting(this.find('.waiting'), this.queue.waiting.flatMap(press => press.command.draft ?? []));
+        const used = length > most * 0.8 ? `${count(length)} of ${count(most)}` : '';
+        setText(this.find('[data-part="count"]'), length > most ? `${count(length - most)} characters too long` : used);
         this.find('[data-part="count"]').classList.toggle('over', length > most);
         // shell.js moves the focus to a field each time that it is marked.
         if (this.box.getAttribute('aria-invalid') !== `${length > most}`) this.box.setAttribute('aria-invalid', `${length > most}`);
         if (isPending) this.find('[data-part="post"]').setAttribute('aria-busy', 'true');
         else this.find('[data-part="post"]').removeAttribute('aria-busy');
-
-        this.find('.cited').hidden = !citation;
-        const isRemoved = document.getElementById(`post-${citation?.post}`)?.querySelector('.removed');
-        const replying = citation?.replyTo === citation?.post ? 'Replying to' : 'Your reply quotes';
-        setText(this.find('[data-part="verb"]'), citation?.replyTo ? replying : 'Quoting');
-        setText(this.find('.cited b'), citation?.by ?? '');
-        setText(this.find('.cited p'), isRemoved ? '(no longer shown)' : citation?.words ?? '');
-        this.find('.cited button').setAttribute('aria-label', citation?.replyTo ? 'Cancel the reply' : "Don't quote");
+        showCitation(this.find('.cited'), citation);
     }
 
     /** @param {string} sentence */
@@ -203,21 +186,21 @@ class Composer {
         this.box.focus({ preventScroll: true });
         this.root.toggleAttribute('data-open', true);
         const { top, bottom } = this.root.getBoundingClientRect();
-        const isDocked = getComputedStyle(this.root).position === 'sticky' && top >= 0 && bottom <= innerHeight;
+        const isDocked = getComputedStyle(this.root.parentElement ?? this.root).position === 'sticky' && top >= 0 && bottom <= innerHeight;
         if (!isDocked) this.root.scrollIntoView({ block: 'nearest' });
     }
 
     /** Quoting keeps the reply target. @param {Citation | null} citation */
     cite(citation) {
+        if (citation) this.setAside();
         this.change({ citation: citation && { replyTo: this.draft.citation?.replyTo, ...citation } });
         this.focus();
     }
 
-    /** Hands the draft to a method of the component (WrittenPost.cs). @param {string} method @param {...unknown} args */
-    async handOver(method, ...args) {
-        const { key, revision, text, stance, citation } = this.draft;
+    /** Hands a draft to a method of the component (WrittenPost.cs). @param {Draft} draft @param {string} method @param {...unknown} args */
+    async handOver({ key, revision, text, stance, citation, known }, method, ...args) {
         const parts = text.replace(/\p{Surrogate}/gu, '\ufffd').match(part) ?? [''];
-        const named = [...this.mentions].filter(([name]) => text.includes(`@${name}`)).map(([, id]) => id);
+        const named = known.filter(([name]) => text.includes(`@${name}`)).map(([, id]) => id);
         const written = { key, revision, parts: parts.length, stance, citation, mentions: [...new Set(named)].slice(0, maxMentions) };
         const calls = parts.map((words, index) => call(this.owner, 'TakePart', revision, index, words));
         return (await Promise.all([...calls, call(this.owner, method, written, ...args)])).pop();
@@ -227,7 +210,7 @@ class Composer {
         const { revision } = this.draft;
         if (!this.owner || this.isSaving || revision === this.savedRevision) return;
         [this.isSaving, this.savedAt] = [true, performance.now()];
-        if (!this.queue.waiting.length && await this.handOver('SaveDraft').catch(() => false)) {
+        if (!this.queue.waiting.length && await this.handOver(this.draft, 'SaveDraft').catch(() => false)) {
             this.savedRevision = Math.max(revision, this.savedRevision);
         }
         this.isSaving = false;
@@ -237,19 +220,52 @@ class Composer {
 
     preview() {
         this.readFields();
-        this.handOver('Preview').catch(() => this.say('The preview needs a connection. Your text is kept.'));
+        this.handOver(this.draft, 'Preview').catch(() => this.say('The preview needs a connection. Your text is kept.'));
     }
 
     post() {
         this.readFields();
         const { text, revision, key } = this.draft, { maxPosted, isEdit } = this.settings;
-        if (this.queue.waiting[0]?.command.revision === revision) return void this.queue.deliver();
+        if (this.pending?.revision === revision) return void this.queue.deliver();
         if (!text.trim()) return this.say('This post is empty. Write a few words.');
         if (text.length > maxPosted) return this.say(`A post holds ${count(maxPosted)} characters. Shorten it, or send it as two.`);
         this.say('');
         this.stored.write(this.draft);
         const press = { key, revision, text, audience: this.audience() };
-        this.queue.add(press, isEdit ? 'Your edit' : 'Your post', { lastOnly: true, ...isEdit && { page: '' } });
+        this.dropPending();
+        this.queue.add(press, isEdit ? 'Your edit' : 'Your post', isEdit ? { page: '' } : {});
+        if (!this.draft.citation?.replyTo) this.root.dispatchEvent(new Event('posting', { bubbles: true }));
+        if (line.isDown) this.setAside();
+    }
+
+    dropPending() { this.queue.store(this.queue.waiting.filter(press => press.command.draft)); }
+
+    /** In a discussion, a post that has to wait leaves the box. */
+    setAside() {
+        if (this.pending?.revision !== this.draft.revision || !this.root.closest('.dock')) return;
+        this.pending.draft = this.draft;
+        this.queue.store(this.queue.waiting);
+        this.fill({ ...blank, key: newKey() });
+        this.say('The hub can’t be reached. Keep this page open, and what waits here is sent when it is back.');
+    }
+
+    /** @param {Omit<Draft, 'revision'>} draft @param isKept False where nothing is left to save. */
+    fill(draft, isKept = true) {
+        this.draft = { ...draft, revision: this.draft.revision };
+        this.mentions.clear();
+        for (const [name, id] of draft.known) this.mentions.set(name, id);
+        this.box.value = draft.text;
+        if (this.mark) this.mark.checked = this.mark.value === draft.stance;
+        if (isKept) this.change({});
+    }
+
+    /** Puts a post that waited back into the box, below any text that is there. @param {Draft} draft @param {string} why */
+    takeBack(draft, why) {
+        this.readFields();
+        this.setAside();
+        const { text, known } = this.draft;
+        this.fill(text.trim() ? { ...this.draft, text: `${text}\n\n${draft.text}`, known: [...known, ...draft.known] } : draft);
+        this.say(why);
     }
 
     /** Where the writer sees the post going. A form's fields say that a round trip before the box does. */
@@ -261,12 +277,18 @@ class Composer {
     /** Sends a press of Post, unless the draft has changed since. @type {import('./press-queue.js').Send} */
     send = async ([press], attempt) => {
         this.readFields();
-        const isCurrent = press.revision === this.draft.revision && attempt !== 'late';
-        const answer = await (isCurrent ? this.handOver('PostIt', press.audience) : this.resolveStalePress(press)).catch(() => null);
+        const draft = press.draft ?? this.draft, isCurrent = press.revision === draft.revision && attempt !== 'late';
+        const answer = await (isCurrent ? this.handOver(draft, 'PostIt', press.audience) : this.resolveStalePress(press)).catch(() => null);
         if (!answer || answer.isUnsure) {
+            this.setAside();
             const next = isCurrent ? 'Keep this page open, and your text goes out when it is back' : `Press ${this.verb} to send this text`;
-            if (this.root.isConnected) this.say(`Not ${this.done} yet: the hub can’t be reached. ${next}.`);
+            if (this.root.isConnected && !press.draft) this.say(`Not ${this.done} yet: the hub can’t be reached. ${next}.`);
             return 0;
+        }
+        if (press.draft) {
+            if (answer.refusal) this.takeBack({ ...press.draft, key: answer.key }, answer.refusal);
+            else if (this.queue.waiting.length <= 1) this.say('');
+            return 1;
         }
         this.readFields();
         const hasChanged = this.draft.revision !== press.revision;
@@ -281,20 +303,19 @@ class Composer {
         const posted = await call(this.owner, 'TextPostedUnder', key);
         const earlier = posted ? ' An earlier version was.' : '';
         const refusal = `This text was not ${this.done}.${earlier} Check it, then press ${this.verb} again.`;
-        return { key: posted ? newKey() : this.draft.key, refusal: isSameText(posted, text) ? null : refusal, isUnsure: posted === null };
+        const isSame = lettersOf(posted) === lettersOf(text);
+        return { key: posted ? newKey() : key, refusal: isSame ? null : refusal, isUnsure: posted === null };
     }
 
     /** @param {string} key */
-    clear(key) {
+    clear(key, { isElsewhere = false } = {}) {
         const detail = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
         this.forget();
-        this.draft = { ...this.draft, key, text: '', stance: 'None', known: [], citation: null };
-        this.mentions.clear();
-        this.box.value = '';
-        if (this.choice && this.choice.value !== 'None') this.choice.value = 'None';
+        this.fill({ ...blank, key }, false);
+        this.draw();
         this.say('');
         this.root.toggleAttribute('data-open', false);
-        if (!this.settings.isEdit) this.root.dispatchEvent(new CustomEvent('posted', { bubbles: true, detail }));
+        if (!this.settings.isEdit && !isElsewhere) this.root.dispatchEvent(new CustomEvent('posted', { bubbles: true, detail }));
         setText(this.find('[data-part="heard"]'), this.settings.isEdit ? 'Saved' : 'Posted');
         setTimeout(setText, 3000, this.find('[data-part="heard"]'), '');
     }
@@ -303,7 +324,7 @@ class Composer {
         this.readFields();
         this.savedRevision = this.draft.revision;
         this.stored.remove();
-        this.queue.store([]);
+        this.dropPending();
     }
 
     /** @param {Owner} owner */
@@ -315,19 +336,23 @@ class Composer {
         this.names.askLater();
         if (this.draft.revision === this.savedRevision || this.queue.waiting.length) return;
         this.signalWriting();
-        // Another device may have posted under this draft's key.
-        const { key } = this.draft;
-        call(owner, 'TextPostedUnder', key).then(posted => {
-            if (!posted || key !== this.draft.key || this.queue.waiting.length) return;
-            if (isSameText(posted, this.box.value)) this.clear(newKey());
-            else this.change({ key: newKey() });
-        }, () => { });
+        this.leaveIfPosted();
+    }
+
+    /** Another tab or device may have posted this draft. What was added to it only here stays, as a new one. */
+    async leaveIfPosted() {
+        const { key } = this.draft, posted = !this.pending && await call(this.owner, 'TextPostedUnder', key).catch(() => null);
+        if (!posted || key !== this.draft.key || this.pending) return;
+        const { value, defaultValue } = this.box;
+        if (value === defaultValue || lettersOf(posted)?.startsWith(lettersOf(value) ?? '')) this.clear(newKey(), { isElsewhere: true });
+        else this.change({ key: newKey() });
     }
 
     stop() {
         this.owner = null;
         this.readFields();
         this.disconnect();
+        if (this.others?.waitsFor === this.queue) this.others.waitsFor = null;
         line.onReconnect.delete(this.saveSoon);
         this.listening.abort();
     }
@@ -353,6 +378,14 @@ export const start = composerIn;
 export const actions = {
     post: button => composerIn(button).post(),
     preview: button => composerIn(button).preview(),
+    takeBack(button) {
+        const composer = composerIn(button), { queue } = composer;
+        const press = queue.waiting.find(one => one.command.key === button.getAttribute('value'));
+        if (!press || (queue.isSending && press === queue.waiting[0])) return composer.say('It is being sent right now. Try again.');
+        queue.store(queue.waiting.filter(one => one !== press));
+        composer.takeBack(press.command.draft, '');
+        composer.focus();
+    },
     uncite: button => composerIn(button).cite(null),
     format: button => format(composerIn(button).box, button.dataset.format ?? ''),
 };

@@ -1,3 +1,7 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Dockets;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Referrals;
 using Microsoft.AspNetCore.Components;
@@ -10,6 +14,7 @@ public sealed partial class AgendaActions
     private readonly Sending sending = new();
     private ElementReference root;
     private bool takesFocus;
+    private AgendaForecast? forecast;
 
     /// <summary>The open form, and the last one that was canceled or whose motion was taken off: opening it again loses no text.</summary>
     private BriefForm? form, putAside;
@@ -23,6 +28,8 @@ public sealed partial class AgendaActions
     [Parameter] public bool IsDecided { get; set; }
 
     [Inject] private LiveTopics Topics { get; set; } = null!;
+    [Inject] private HearingQueries Hearings { get; set; } = null!;
+    [Inject] private TimeProvider Clock { get; set; } = null!;
 
     private string BriefButton => Sent?.Brief switch
     {
@@ -46,6 +53,7 @@ public sealed partial class AgendaActions
         sending.Forget();
         var opened = putAside ?? new BriefForm(Sent?.Title ?? BriefDraft.TitleOf(View.Head!), Approved() ?? await Draft());
         opened.Version = version;
+        forecast = Sent is null ? await Forecast() : null;
         (form, putAside, takesFocus) = (opened, null, true);
     }
 
@@ -65,7 +73,17 @@ public sealed partial class AgendaActions
         var referral = View.Head!.Bill is { } bill
             ? (await Topics.Read(ReferralId.Of(bill), Debater.Viewer)).View
             : null;
-        return BriefDraft.Of(Debater.Latest(), referral?.ViewsInWords() ?? []);
+        return BriefDraft.Of(Debater.Latest(), referral?.ViewsInWords() ?? [], Proposal);
+    }
+
+    private async Task<AgendaForecast> Forecast()
+    {
+        var (head, viewer, now) = (View.Head!, Debater.Viewer, Clock.GetUtcNow());
+        var docket = (await Topics.Read(DocketId.Of(head.Group), viewer)).View ?? DocketView.Nothing;
+        if (head.Bill is not { } id || (await Topics.Read(id, viewer)).View is not { } bill)
+            return AgendaForecast.Of(docket, [], null, now);
+        var calendar = (await Topics.Read(CalendarId.Legislature, viewer)).View ?? LegislativeCalendar.Empty;
+        return AgendaForecast.Of(docket, (await Hearings.Of(id)).Rows, BillDeadlines.Next(bill, calendar, California.Day(now)), now);
     }
 
     private async Task DraftAgain(BriefForm open) => open.Replace(await Draft());

@@ -23,22 +23,27 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
     }
 
     /// <summary>Each post keeps its number in the text, so the brief is refused until a removed post is taken out.</summary>
-    public static BriefDraft Of(ThreadView view, ImmutableArray<ViewInWords> views)
+    public static BriefDraft Of(ThreadView view, ImmutableArray<ViewInWords> views, Proposal? motion = null)
     {
         var (names, summary) = (NamesIn(view), view.Summary is { IsWithheld: false } shown ? shown : null);
         var cites = summary?.Cites ?? [];
         var points = CommonGround.Of(view).Points.Select(point => point.Post).Take(Math.Min(MaxPoints, Citations.Max - cites.Length))
             .ToArray();
+        var leading = LeadingPosts.Of(view).Where(one => !points.Contains(one.Post)).Take(Citations.Max - cites.Length - points.Length)
+            .ToArray();
         string[] parts =
         [
             Section("Summary", summary is null ? [] : Paragraphs(summary.Text, names)),
-            Section("Stances in the discussion, which are not a vote", Stances(view)),
-            Section("Common ground: at least half of the people of every stance agreed",
-                points.Select(post => $"- “{Quoted(Unnamed(post.Text!.Body, names), MaxQuoteLength)}” (post #{post.Number})")),
+            Section("Stances in the discussion, which are not a vote", Counts(StanceTally.Of(view))),
+            Section("Answers to this wording", motion is null ? [] : Counts(StanceTally.Of(motion))),
+            Section("What each side most agrees with", leading.Select(one => $"- {StanceWords.Name(one.Side)}: {Cited(one.Post)}")),
+            Section("Common ground: at least half of the people of every stance agreed", points.Select(post => $"- {Cited(post)}")),
         ];
         var room = Brief.MaxLength - parts.Sum(part => part.Length + 2);
         var text = string.Join("\n\n", parts.Append(Views(views, room)).Where(part => part.Length > 0));
-        return new(text, [.. cites.Union(points.Select(post => post.Id))]);
+        return new(text, [.. cites.Union(points.Concat(leading.Select(one => one.Post)).Select(post => post.Id))]);
+
+        string Cited(PostView post) => $"“{Quoted(Unnamed(post.Text!.Body, names), MaxQuoteLength)}” (post #{post.Number})";
     }
 
     public BriefDraft WithoutRemoved(ThreadView view) =>
@@ -53,12 +58,7 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
         where words.Length > 0
         select words;
 
-    private static IEnumerable<string> Stances(ThreadView view)
-    {
-        var (inFavor, ifAmended, against) = (view.Count(Stance.For), view.Count(Stance.IfAmended), view.Count(Stance.Against));
-        if (inFavor + ifAmended + against > 0)
-            yield return FormattableString.Invariant($"For: {inFavor}. If amended: {ifAmended}. Against: {against}.");
-    }
+    private static string[] Counts(StanceTally tally) => tally.Total == 0 ? [] : [$"{StanceWords.Counts(tally)}."];
 
     /// <summary>The groups share the room that is left for their reasons.</summary>
     private static string Views(ImmutableArray<ViewInWords> views, int room)

@@ -31,7 +31,7 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
         var steps = OutcomeSteps.Of(thread, meetings, await reading.Position(head.Bill));
         ImmutableArray<ThreadLine> results =
             [.. steps.Select(step => new ThreadLine(step.At, $"{step.Heading} {step.Words} ({step.Source})", step.Address))];
-        var progress = new ThreadProgress(Upcoming(thread, meetings) ?? Latest(id, steps), results);
+        var progress = new ThreadProgress(Headline(id, steps, Upcoming(thread, meetings)), results);
         if (motions.Count == 0)
             return new([], steps) { Progress = progress };
         var places = new MotionPlaces(thread, await reading.Docket(head.Group), meetings, await schedule.Of(head.Group, cancel));
@@ -50,7 +50,12 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
          select new ThreadLine(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",
              $"/meetings/{meeting.Meeting}")).FirstOrDefault();
 
-    private static ThreadLine? Latest(ThreadId thread, ImmutableArray<OutcomeStep> steps) => steps is [.., var last]
-        ? new(last.At, $"{last.Heading} {last.Words}", $"/threads/{thread}#what-happened")
-        : null;
+    private static ThreadLine? Headline(ThreadId thread, ImmutableArray<OutcomeStep> steps, ThreadLine? upcoming)
+    {
+        var leading = OutcomeSteps.Headline(steps).ToList();
+        if (leading.Count == 0 || (upcoming is not null && !leading[0].IsAdopted))
+            return upcoming;
+        var parts = leading.Select(step => $"{step.Heading} {step.Words}").Concat(upcoming is null ? [] : [upcoming.Text]);
+        return new(leading[^1].At, string.Join(" · ", parts), $"/threads/{thread}#what-happened");
+    }
 }

@@ -11,6 +11,14 @@ namespace CalCities.Collab.Threads;
 internal sealed record OutcomeStep(string Heading, string Words, string Source, string Address, ImmutableArray<string> Notes)
 {
     public DateTimeOffset At { get; init; }
+
+    /// <summary>Who voted; null for the bill's end.</summary>
+    public GroupId? Body { get; init; }
+
+    public bool IsAdopted { get; init; }
+
+    /// <summary>Its words are a position on the bill, not a motion on the side.</summary>
+    public bool IsPosition { get; init; }
 }
 
 /// <summary>What came of a thread's subject: its group's votes and the Board's in order of time, then the bill's end.</summary>
@@ -24,7 +32,7 @@ internal static class OutcomeSteps
             .. from body in new[] { head.Group, GroupId.Board }.Distinct()
                from dated in Voted(thread, meetings, position, body).Concat(Entered(head, position, body))
                orderby dated.At
-               select dated.Step with { At = dated.At },
+               select dated.Step with { At = dated.At, Body = body },
         ];
         if (position.Conclusion is { } end)
         {
@@ -34,6 +42,21 @@ internal static class OutcomeSteps
             });
         }
         return [.. steps];
+    }
+
+    /// <summary>The last position that was adopted, or else the last motion that was. Then what another body has done since.</summary>
+    public static IEnumerable<OutcomeStep> Headline(ImmutableArray<OutcomeStep> steps)
+    {
+        var lead = steps.LastOrDefault(step => step is { IsAdopted: true, IsPosition: true })
+            ?? steps.LastOrDefault(step => step.IsPosition)
+            ?? steps.LastOrDefault(step => step.IsAdopted)
+            ?? steps.LastOrDefault();
+        if (lead is null)
+            yield break;
+        yield return lead;
+        var later = steps.Skip(steps.IndexOf(lead) + 1).Where(step => step.Body != lead.Body);
+        if (later.LastOrDefault(step => step.Body is null || step.IsPosition == lead.IsPosition) is { } next)
+            yield return next;
     }
 
     /// <summary>The items on the thread's bill or, without one, those with its motions and those that took them to the Board.</summary>
@@ -77,7 +100,11 @@ internal static class OutcomeSteps
             result.Why.FailedDespiteMajority ? $"It needed {result.Why.Rule.Threshold.Words}." : null,
         ];
         return new(heading, $"“{result.Words.InWords()}”", $"{California.Date(result.At)}: {CountOf(result)}",
-            $"/meetings/{meeting.Meeting}/record", [.. notes.OfType<string>()]);
+            $"/meetings/{meeting.Meeting}/record", [.. notes.OfType<string>()])
+        {
+            IsAdopted = result.Kind == ItemResultKind.Adopted,
+            IsPosition = result.Words.Position is not null,
+        };
     }
 
     /// <summary>Decisions that were made outside the hub, which staff entered on the bill.</summary>
@@ -86,7 +113,8 @@ internal static class OutcomeSteps
         where word is { IsEntered: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == body
         let note = InForce(position, position.InForce?.Said == word.Said)
         select (word.At, new OutcomeStep(Did(word.By!.Name, true, word.By.Power, word.Words), $"“{word.Words.InWords()}”",
-            $"{California.Date(word.At)}: entered by staff", $"/bills/{head.Bill}", note is null ? [] : [note]));
+            $"{California.Date(word.At)}: entered by staff", $"/bills/{head.Bill}", note is null ? [] : [note])
+        { IsAdopted = true, IsPosition = true });
 
     private static string? Compared(ThreadView thread, AgendaItem item, ItemResult result)
     {

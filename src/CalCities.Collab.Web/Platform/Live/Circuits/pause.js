@@ -13,7 +13,7 @@ const resumeWithin = 110 * 60_000;
 
 /** A new circuit draws the page from its address. Other pages hold more than that, such as a ranking or a meeting's ballot. */
 const readingPages = /^\/(more|inbox|directory|meetings|hearings|letters|(threads|bills|groups|cities|people)(\/(?!new$)[^/]+)?)?$/;
-const unfinished = '#first-look, .post .composer, .refusal:not([hidden], :empty), [data-tab-title]';
+const unfinished = '#first-look, .post .composer, .refusal:not([hidden], :empty), [data-tab-title]:not(.arrivals)';
 
 const blazor = () => /** @type {Circuits} */ (Reflect.get(window, 'Blazor'));
 
@@ -87,7 +87,7 @@ const checkInTurn = () => { checking = checking.then(check); };
 
 // The writing box keeps its own draft. What is entered in another form may be only in the circuit.
 document.addEventListener('input', ({ target }) => {
-    const isSafe = target instanceof Element && target.closest('.composer :is(textarea, select), header.bar, [role="search"]');
+    const isSafe = target instanceof Element && target.closest('.composer :is(textarea, [type="checkbox"]), header.bar, [role="search"]');
     if (!isSafe) pathWithInput = location.pathname;
 }, true);
 document.addEventListener('visibilitychange', () => {

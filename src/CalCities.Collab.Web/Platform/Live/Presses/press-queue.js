@@ -31,6 +31,8 @@ class PressQueue {
     isStalled = false;
     /** Otherwise the device has a copy, which another tab sends. */
     endsWithTab = false;
+    /** Another queue whose earlier presses go first, such as a stance before the post that it marks. @type {PressQueue | null} */
+    waitsFor = null;
     retryAfter = resendEvery;
     untried = new WeakSet();
     timer = 0;
@@ -70,10 +72,12 @@ class PressQueue {
         // If the storage is full, they last as long as the page. Older ones must not be sent in their place.
         if (!presses.length || !stored.write(presses.length === 1 ? presses[0] : presses)) stored.remove();
         dispatchEvent(new Event('presses'));
+        if (!this.waitsFor?.isStalled) this.waitsFor?.deliver();
     }
 
     async deliver() {
         if (!this.waiting.length || !this.send || this.isSending) return;
+        if ((this.waitsFor?.waiting[0]?.at ?? Infinity) < this.waiting[0].at) return;
         clearTimeout(this.timer);
         const sent = this.waiting, age = Math.abs(Date.now() - sent[0].at);
         const isFresh = this.untried.delete(sent[0]) && age < resendEvery, retry = age > resendFor ? 'late' : 'again';

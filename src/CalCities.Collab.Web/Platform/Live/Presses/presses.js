@@ -1,7 +1,7 @@
 // Buttons that work from the first paint, and while the connection is down.
 //   data-press="text"    goes into the queue of the data-topic around it, and from there to the Press method of that topic's component
 //   data-last-only       beside data-topic: a press replaces those that wait
-//   data-local="name"    calls actions[name](button) of the module that the data-script around it names; on a select, a bare
+//   data-local="name"    calls actions[name](button) of the module that the data-script around it names; on a check box, a bare
 //                        data-local lets it be used in a first look
 //   data-script="./x.js" also has the module's start(element) called, once the element is shown
 import './shell.js';
@@ -43,7 +43,8 @@ export function deliverTo(root, owner) {
 function enqueue(button) {
     const queue = queueOf(button), body = button.dataset.press, lastOnly = !!button.closest('[data-last-only]');
     if (!lastOnly && queue.waiting.at(-1)?.command.body === body) return;
-    const label = (button.firstElementChild ?? button).textContent?.trim(), where = button.closest('article')?.getAttribute('aria-label');
+    const label = [...button.childNodes].map(part => part.textContent?.trim()).find(Boolean);
+    const where = button.closest('article')?.getAttribute('aria-label');
     queue.add({ id: newId(), body }, button.dataset.name ?? `“${label}”${where ? ` (${where})` : ''}`, { lastOnly });
 }
 

@@ -8,6 +8,9 @@ namespace CalCities.Collab.Threads;
 /// <summary>What came of a reply: its post, and the hub's answer to its author.</summary>
 internal sealed record ReplyResult(PostView? Post, ReceivedMail? Answer)
 {
+    /// <summary>The email that only says that it was posted, and offers her buttons.</summary>
+    public ReceivedMail? Confirmation { get; init; }
+
     public string? Words => Post?.Text!.Body;
 
     public bool Waits => Answer?.Text.Contains(WaitingEmails.Path, StringComparison.Ordinal) == true;
@@ -32,7 +35,11 @@ internal sealed record MailedThread(MailingHost Hub, MailedGroup Group, Received
     {
         var before = (await Replies()).Count;
         await Hub.Receive(reply);
-        return new((await Replies()).Skip(before).SingleOrDefault(), (await NewEmails()).SingleOrDefault());
+        var emails = (await NewEmails()).ToLookup(email => email.Subject == "Your reply was posted");
+        return new((await Replies()).Skip(before).SingleOrDefault(), emails[false].SingleOrDefault())
+        {
+            Confirmation = emails[true].LastOrDefault(),
+        };
     }
 
     /// <summary>All that are due to her. None is still on its way once a marker has come that was queued when none was due.</summary>

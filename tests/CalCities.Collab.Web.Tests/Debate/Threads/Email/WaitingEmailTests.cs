@@ -51,6 +51,7 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         await anyone.Press(page, "Post my reply");
 
         Assert.Equal(["Your reply is posted"], (await anyone.Press(page, "Post my reply", ("text", "Again."))).Says("h1"));
+        Assert.Equal("Your reply was posted", Assert.Single(await thread.NewEmails()).Subject);
         Assert.Equal(new(null, null), await thread.Send(reply));
         var post = Assert.Single(await thread.Replies());
         Assert.Equal((Group.Ben, "We can.", "Rates.pdf"), (post.Author, post.Text!.Body, post.Attachments.Single().Name));

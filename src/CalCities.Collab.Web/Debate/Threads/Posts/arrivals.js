@@ -1,0 +1,73 @@
+// The button above the writing box: it counts the posts that have come and found no room, and leads to the first of them.
+import { setText } from './presses.js';
+
+/** By discussion, the number of the last post that was on the screen. It outlasts a pause of the circuit. @type {Map<string, number>} */
+const seenUpTo = new Map();
+
+/** The discussions whose last post was in sight when their tab was hidden. @type {Set<string>} */
+const leftAtEnd = new Set();
+
+/**
+ * @param {HTMLElement} section
+ * @param {object} page
+ * @param {() => number} page.lowerEdge Where the writing box begins.
+ * @param {() => boolean} page.isHiding Whether changes are held back.
+ * @param {(anchor: string) => void} page.goTo
+ */
+export function countArrivals(section, { lowerEdge, isHiding, goTo }) {
+    const button = /** @type {HTMLElement} */ (section.querySelector('.arrivals')), topic = section.dataset.topic ?? '';
+    const rows = () => /** @type {HTMLElement[]} */ ([...section.querySelectorAll('.posts > li')]);
+    const cards = () => [...section.querySelectorAll('.question-card')];
+    const room = /** @type {HTMLElement} */ (section.querySelector('.room'));
+    const total = () => Math.max(Number(room.dataset.count), Number(rows().at(-1)?.dataset.row ?? 0));
+    const unseen = () => total() - (seenUpTo.get(topic) ?? 0);
+    const seenCards = new Set(cards().map(card => card.id));
+    const newCard = () => cards().find(card => !seenCards.has(card.id));
+    if (!leftAtEnd.has(topic)) seenUpTo.set(topic, total());
+
+    /** All of it is in sight, or enough of a long one. @param {Element} element */
+    function isShown(element) {
+        const { top, bottom, height } = element.getBoundingClientRect(), edge = lowerEdge();
+        const isClipped = element.matches('.question-card:is([data-held="new"], li[data-held="cut"] *)');
+        return height > 1 && !isClipped && (bottom <= edge + 1 || top < edge / 2);
+    }
+
+    function label() {
+        const count = unseen();
+        if (count > 0) return `${count} new ${count === 1 ? 'post' : 'posts'}`;
+        if (newCard()) return 'New poll';
+        return isHiding() ? 'Show changes' : '';
+    }
+
+    function update() {
+        if (!document.hidden) {
+            const last = rows().filter(row => Number(row.dataset.row) > (seenUpTo.get(topic) ?? 0)).findLast(isShown);
+            if (last) seenUpTo.set(topic, Number(last.dataset.row));
+            for (const card of cards()) if (!seenCards.has(card.id) && isShown(card)) seenCards.add(card.id);
+        }
+        const words = label(), title = document.hidden && unseen() > 0 ? words : undefined;
+        setText(button, words);
+        if (button.hidden !== !words) button.hidden = !words;
+        // tab-title.js
+        if (!title) button.removeAttribute('data-tab-title');
+        else if (button.dataset.tabTitle !== title) button.dataset.tabTitle = title;
+    }
+
+    /** False if nothing new waits below. */
+    function goToFirst() {
+        const anchor = unseen() > 0 ? `number-${(seenUpTo.get(topic) ?? 0) + 1}` : newCard()?.id;
+        if (anchor) goTo(anchor);
+        return !!anchor;
+    }
+
+    /** Someone who had read to the end returns to the first post that she hasn't. Anyone else was still reading where she left. */
+    function onVisibilityChange() {
+        const last = rows().at(-1);
+        if (document.hidden && unseen() === 0 && (!last || last.getBoundingClientRect().top < lowerEdge())) leftAtEnd.add(topic);
+        const hasReturned = !document.hidden && leftAtEnd.delete(topic) && goToFirst();
+        update();
+        return hasReturned;
+    }
+
+    return { update, goToFirst, onVisibilityChange };
+}
