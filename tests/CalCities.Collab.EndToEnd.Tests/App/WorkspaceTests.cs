@@ -25,6 +25,10 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await desk.Loaded();
         await desk.Page.Locator($"main a[href='/threads/{thread}']").ClickAsync();
         await Expect(desk.Page.Locator("h1")).ToHaveTextAsync("Unread in the side bar");
+        await desk.WritingBox().ClickAsync();
+        await Press(desk, "Link");
+        await Press(desk, "Link");
+        await Expect(desk.WritingBox()).ToHaveValueAsync("[link text](https://)");
         await using var other = await chromium.Visit(hub.Address);
         await other.SignIn("eq-member-21", "/health/live");
         await Polling.Until("it is read", async () => (await (await other.Page.APIRequest.GetAsync("/me/unread")).JsonAsync())!.Value
@@ -50,9 +54,6 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await Expect(Button(phone, "Mark all as read")).ToHaveCountAsync(0);
 
         await phone.WritingBox().ClickAsync();
-        await Press(phone, "Link");
-        await Press(phone, "Link");
-        await Expect(phone.WritingBox()).ToHaveValueAsync("[link text](https://)");
         await phone.WritingBox().FillAsync("Rates follow costs");
         await phone.WritingBox().SelectTextAsync();
         await Press(phone, "Bold");

@@ -45,6 +45,7 @@ public abstract partial class InboxMailerContract
     [Fact]
     public async Task The_digest_leaves_out_a_motion_and_a_poll_that_were_taken_down_and_a_role_that_was_changed_again()
     {
+        await Choose(MailChoices.Usual with { Ways = MailChoices.Usual.Ways.SetItem(InboxKind.Threads, MailWay.InDigest) });
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Do(davis, Rates, new ThreadCommand.Propose(null, new(null, "", "Study the rates")));
         await Do(davis, Rates, new ThreadCommand.OpenPoll("Who pays?", PollKind.OneChoice, ["County", "City"]));

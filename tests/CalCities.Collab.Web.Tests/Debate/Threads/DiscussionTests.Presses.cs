@@ -112,9 +112,9 @@ public sealed partial class DiscussionTests
         await Reads(page, ".posts .words", "Oppose it.");
 
         Assert.Equal(ThreadRefusals.EditedSince.Sentence, await Deliver(page, pressed));
-        await Reads(page, ".posts :is(.count-of, .refusal)", ThreadRefusals.EditedSince.Sentence);
+        await Reads(page, ".posts .refusal", ThreadRefusals.EditedSince.Sentence);
         Assert.Equal("", await Press(page, "Agree"));
-        await Reads(page, ".posts :is(.count-of, .refusal)", "1 agrees");
+        await Reads(page, ".posts :is(.agreeing, .refusal)", "1");
     }
 
     [Fact]

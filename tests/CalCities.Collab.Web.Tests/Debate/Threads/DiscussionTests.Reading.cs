@@ -67,7 +67,7 @@ public sealed partial class DiscussionTests
         await Say(chair, "reply", "The state.", answering: "q");
         await Say(chair, "later", "Producers.");
         var other = await Show(await Seat("Eureka"));
-        Assert.Equal(["I’d like to know", "Answer", "More", "1 reply", "Agree", "Reply", "More"],
+        Assert.Equal(["Agree", "Answer", "More", "1 reply", "Agree", "Reply", "More"],
             other.FindAll("#post-q .actions > button, #post-reply .actions > button").Select(Words));
 
         var page = await Show(member);

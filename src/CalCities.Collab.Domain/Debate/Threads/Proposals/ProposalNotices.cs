@@ -10,7 +10,7 @@ namespace CalCities.Collab.Threads;
 public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
 {
     public static readonly NoticeType Asked =
-        new("proposal-or-poll", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true, IsHighlight = true };
+        new("proposal-or-poll", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true, WaitsForEdits = true, IsHighlight = true };
 
     /// <summary>For the group's seats who have not taken part in the thread.</summary>
     public static readonly NoticeType AskedOfSeats = Asked with { Name = "proposal-or-poll-for-seats" };
