@@ -42,7 +42,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await Hears("We ask for", "deletion start.", "three.", "deletion end.", "five bins.");
 
         await Press("alt+w", "Write to the group entry");
-        await Hears("Control+Enter posts it.", "Focus mode");
+        Assert.Matches(@"can read your posts.*Control\+Enter posts it\.", await Said("Focus mode"));
         await orca.Type("Green bins");
         await Press("ctrl+Return", "Posted");
         await other.Posts().GetByText("Green bins").WaitForAsync();
@@ -87,8 +87,8 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
 
         await member.TabTo(".member-bar button");
         await Press("Return", "Speak dialog");
-        await orca.Press("Tab");
-        await Hears("For push button.");
+        await Press("Tab", "Close push button.");
+        await Press("Tab", "For push button.");
         await Press("Return", "You are on the list.");
     }
 

@@ -45,15 +45,9 @@ internal sealed class PeopleHere
         var others = writers.Length - (writers.Contains(viewer) ? 1 : 0);
         if (others == 0)
             return "";
-        if (others > 2)
+        if (others > 1)
             return FormattableString.Invariant($"{others} people are writing …");
-        string[] named = [.. writers.Where(writer => writer != viewer).Select(NameOf).OfType<string>().Distinct(StringComparer.Ordinal)];
-        return named switch
-        {
-            [var one] => $"{one} is writing …",
-            [var one, var two] => $"{one} and {two} are writing …",
-            _ => "",
-        };
+        return NameOf(writers.First(writer => writer != viewer)) is { } name ? $"{name} is writing …" : "";
     }
 
     private string? NameOf(MemberId member) => names.GetValueOrDefault(member);

@@ -13,7 +13,7 @@ using FakeThread = FakeAggregate<ThreadDecider, DiscussionThread, ThreadCommand,
 public sealed class BriefDraftTests
 {
     private const string Stances = "Stances in the discussion, which are not a vote\nSupport 3, If amended 0, Oppose 3.\n\n"
-        + "What each side most agrees with\n- Support: “My view.” (post #1)\n- Oppose: “My view.” (post #4)";
+        + "A post from each side\n- Support: “My view.” (post #1)\n- Oppose: “My view.” (post #4)";
 
     private const string Common =
         "Common ground: at least half of the people of every stance agreed\n- “As [a member] says, cost is No. 1.” (post #7)";

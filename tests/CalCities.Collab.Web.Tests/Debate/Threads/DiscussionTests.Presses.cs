@@ -118,6 +118,20 @@ public sealed partial class DiscussionTests
     }
 
     [Fact]
+    public async Task Her_stance_stays_when_she_presses_it_again_and_is_cleared_under_Options()
+    {
+        const string Chosen = ".own-stance [aria-pressed=true]";
+        var page = await Show(member, ".own-stance");
+        await Press(page, "Oppose");
+        await Reads(page, Chosen, "Oppose");
+
+        Assert.Equal("", await Press(page, "Oppose"));
+        await Reads(page, Chosen, "Oppose");
+        await Press(page, "Clear my stance");
+        await Reads(page, Chosen);
+    }
+
+    [Fact]
     public async Task A_press_that_comes_again_or_too_late_does_not_undo_a_later_one()
     {
         await Do(chair, new ThreadCommand.OpenPoll("When?", PollKind.Dates, ["2027-01-08", "2027-01-12"]));

@@ -71,5 +71,5 @@ internal sealed class PostedMailWriter(
 
     private static string Invitation(AskedQuestion asked) => asked.Question is { } question
         ? $"Your reply doesn’t count as an answer to the {question.Noun()} “{asked.Words}”. To answer it, press a button."
-        : "What is your stance in this discussion? It is counted in the overview, and marks your later posts.";
+        : "Where do you stand on the whole question? The other members see your stance, and your later posts show it.";
 }

@@ -92,13 +92,13 @@ internal sealed class ThreadEmails(
     private static IEnumerable<MailBlock> DebateInShort(ThreadView view, StanceTally answers)
     {
         if (answers.Total > 0)
-            yield return MailBlock.Paragraph($"Answers to it so far: {StanceWords.Counts(answers)}.");
+            yield return MailBlock.Paragraph($"Answers to this wording so far: {StanceWords.Counts(answers)}.");
         if (StanceTally.Of(view) is { Total: > 0 } stances)
-            yield return MailBlock.Paragraph($"Stances in the discussion: {StanceWords.Counts(stances)}.");
+            yield return MailBlock.Paragraph($"Stances on the whole question: {StanceWords.Counts(stances)}.");
         foreach (var (side, post) in LeadingPosts.Of(view))
         {
             var (_, body, mentions) = post.Text!;
-            var why = StanceWords.Name(side) + (post.Agreements.IsEmpty ? "" : ": the post that this side most agrees with");
+            var why = StanceWords.Name(side) + (post.Agreements.IsEmpty ? "" : $" · {post.Agreements.Length} in agreement");
             yield return MailBlock.Quote(post.By.DisplayName, why, body, PostText.Html(body, mentions));
         }
     }

@@ -36,7 +36,7 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
             Section("Summary", summary is null ? [] : Paragraphs(summary.Text, names)),
             Section("Stances in the discussion, which are not a vote", Counts(StanceTally.Of(view))),
             Section("Answers to this wording", motion is null ? [] : Counts(StanceTally.Of(motion))),
-            Section("What each side most agrees with", leading.Select(one => $"- {StanceWords.Name(one.Side)}: {Cited(one.Post)}")),
+            Section("A post from each side", leading.Select(one => $"- {StanceWords.Name(one.Side)}: {Cited(one.Post)}")),
             Section("Common ground: at least half of the people of every stance agreed", points.Select(post => $"- {Cited(post)}")),
         ];
         var room = Brief.MaxLength - parts.Sum(part => part.Length + 2);

@@ -42,9 +42,9 @@ public sealed class DebateByEmailTests(MailingHost hub) : IAsyncLifetime
 
         Assert.Empty(await thread.NewEmails());
         Assert.All([proposed, sent], email => Assert.Matches(
-            $@"(?s){Wording}.*discussion: Support 1, If amended 0, Oppose 1\..*made the rule.*has no money.*Support:.*If amended:.*Oppose:",
+            $@"(?s){Wording}.*question: Support 1, If amended 0, Oppose 1\..*made the rule.*has no money.*Support:.*If amended:.*Oppose:",
             email.Text));
-        Assert.Contains("Answers to it so far: Support 0, If amended 0, Oppose 1.", sent.Text, StringComparison.Ordinal);
+        Assert.Contains("Answers to this wording so far: Support 0, If amended 0, Oppose 1.", sent.Text, StringComparison.Ordinal);
         var page = await anyone.Read(sent.Link("?pick=1").PathAndQuery);
         Assert.False((await Seen()).Proposals[0].IsAnsweredBy(Group.Ben));
         await anyone.Press(page, "Confirm: If amended");
