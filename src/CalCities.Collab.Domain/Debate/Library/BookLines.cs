@@ -32,6 +32,9 @@ public static partial class BookLines
     [GeneratedRegex(@"(?i:polic(y|ies)|principles|platform)\b", Linear)]
     public static partial Regex BookTitle { get; }
 
+    [GeneratedRegex(@"\A(?i:Introduction|Preface|Foreword|Preamble|About|Purpose|Overview|How to)\b", Linear)]
+    public static partial Regex Preface { get; }
+
     /// <summary>Short, and neither a sentence nor an item of a list.</summary>
     public static bool IsCaption(string line) => line is { Length: > 0 and <= MaxHeadingLength } and not [.., ',' or ';' or ':']
         && !SentenceEnd.IsMatch(line) && !Bullet.IsMatch(line) && (char.IsUpper(line[0]) || char.IsDigit(line[0]));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using CalCities.Collab.Kernel;
 using static CalCities.Collab.Library.BookLines;
 
@@ -99,7 +100,8 @@ public sealed record BookText(string Marked, string Title, ImmutableArray<string
     /// <summary>Headings and policies. A list stays with the words that introduce it, which say whether the league is for it.</summary>
     private static List<string> Blocks(List<Line> lines, bool isMarked, HashSet<string> names)
     {
-        List<string> blocks = [];
+        List<StringBuilder> blocks = [];
+        var hasItems = false;
         var width = WrappedWidth(lines);
         Line? opening = null;
         foreach (var (at, line) in lines.Index())
@@ -111,22 +113,31 @@ public sealed record BookText(string Marked, string Title, ImmutableArray<string
             var isItem = Bullet.IsMatch(text) || (line.Marker.Length > 0 && (isAtBreak || IntroducesItem(before)));
             if (isMarked ? Outline.LevelOf(text) > 0 : IsHeading(text, lines.ElementAtOrDefault(at + 1), isAtBreak, names))
             {
-                blocks.Add(isMarked ? text : $"## {text}");
+                blocks.Add(new(isMarked ? text : $"## {text}"));
                 opening = null;
             }
-            else if (opening is not null && isItem && IsSubitem(line, opening, blocks[^1], isMarked))
-                blocks[^1] += $"\n- {line.Words}";
+            else if (opening is not null && isItem && IsSubitem(line, opening, hasItems || before[^1] == ':', isMarked))
+            {
+                if (hasItems && !isMarked && IsPolicyOfItsOwn(line, opening))
+                    blocks.Add(new(opening.Text));
+                blocks[^1].Append("\n- ").Append(line.Words);
+                hasItems = true;
+            }
             else if (opening is not null && !isItem && Continues(line, before, opening, width))
-                blocks[^1] += Between(before, text) + text;
+                blocks[^1].Append(Between(before, text)).Append(text);
             else
             {
-                blocks.Add(isItem ? line.Words : text);
-                opening = line;
+                blocks.Add(new(isItem ? line.Words : text));
+                (opening, hasItems) = (line, false);
             }
         }
 
-        return blocks;
+        return blocks.ConvertAll(block => block.ToString());
     }
+
+    /// <summary>Each sentence under "The league supports legislation that:" can be amended alone, so it repeats those words.</summary>
+    private static bool IsPolicyOfItsOwn(Line item, Line opening) => opening.Marker == "" && item.Marker is not ("o" or "a" or "-")
+        && opening.Text.EndsWith(" that:", StringComparison.Ordinal) && item.Words is [var first, ..] && !char.IsLower(first);
 
     /// <summary>The length of a full line; null where each paragraph is one line.</summary>
     private static int? WrappedWidth(List<Line> lines) =>
@@ -145,11 +156,11 @@ public sealed record BookText(string Marked, string Title, ImmutableArray<string
         return IsTitleCase(text) || (text.Length <= MaxLowercaseHeading && next.Marker.Length > 0 && !Numbered.IsMatch(text));
     }
 
-    private static bool IsSubitem(Line line, Line opening, string policy, bool isMarked)
+    private static bool IsSubitem(Line line, Line opening, bool isInList, bool isMarked)
     {
         var isMarkedSo = isMarked && line is { Marker: "-", FollowsGap: false };
         if (opening.Marker.Length == 0)
-            return policy[^1] == ':' || policy.Contains('\n', StringComparison.Ordinal) || isMarkedSo;
+            return isInList || isMarkedSo;
         return line.Marker != opening.Marker || line.Indent > opening.Indent + 1 || (line.Words is [var first, ..] && char.IsLower(first));
     }
 
@@ -181,6 +192,9 @@ public sealed record BookText(string Marked, string Title, ImmutableArray<string
                     where named.Count < 2 || new PolicyLabel(0, blocks[at + 1][3..]).IsScope()
                     select at;
         var chapters = named.Union(above).ToHashSet();
+        // What comes before the first chapter is a preface, and isn't numbered.
+        if (chapters.Count > 0 && headings.Contains(0) && !Preface.IsMatch(blocks[0][3..]))
+            chapters.Add(0);
         foreach (var at in chapters.Count > 0 ? chapters : headings)
             blocks[at] = blocks[at][1..];
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Kernel;
 
@@ -15,7 +16,7 @@ public static partial class Outline
     {
         var lines = PlainText.Lines(text).Split('\n', StringSplitOptions.TrimEntries);
         var level = ChapterLevel(lines);
-        List<(string Title, List<string> Paragraphs)> chapters = [("", [])];
+        List<(string Title, List<StringBuilder> Paragraphs)> chapters = [("", [])];
         var (before, lead) = ("", "");
         foreach (var line in lines)
         {
@@ -31,7 +32,7 @@ public static partial class Outline
             else if (level > 0 && LevelOf(line) > level)
                 lead += $"{Bold(title)}\n";
             else if (isHeading)
-                paragraphs.Add(Bold(title));
+                paragraphs.Add(new(Bold(title)));
             else if (line.Length > 0)
                 Add(paragraphs, Bullet().Replace(line, "- "));
             before = isHeading ? "" : line;
@@ -39,21 +40,21 @@ public static partial class Outline
         EndChapter();
         // A repealed chapter has no text, and keeps the numbers of those after it.
         chapters.RemoveAll(chapter => chapter is ("", []));
-        return WithPreamble(chapters.ConvertAll(one => new EditionChapter(one.Title, [.. one.Paragraphs])));
+        return WithPreamble(chapters.ConvertAll(one => new EditionChapter(one.Title, [.. one.Paragraphs.Select(words => $"{words}")])));
 
-        void Add(List<string> paragraphs, string line)
+        void Add(List<StringBuilder> paragraphs, string line)
         {
             if (Between(before, line) is { } between)
-                paragraphs[^1] += between + line;
+                paragraphs[^1].Append(between).Append(line);
             else
-                paragraphs.Add(lead + line);
+                paragraphs.Add(new(lead + line));
             lead = "";
         }
 
         void EndChapter()
         {
             if (lead.Length > 0)
-                chapters[^1].Paragraphs.Add(lead.TrimEnd());
+                chapters[^1].Paragraphs.Add(new(lead.TrimEnd()));
             lead = "";
         }
     }

@@ -34,7 +34,10 @@ public sealed record Passage(ParagraphAddress Address, EditionHead Edition, stri
     public PolicyLabel Label { get; init; } = PolicyLabel.None;
 
     /// <summary>In a policy book, and not its preface, a committee's scope or a bare heading.</summary>
-    public bool IsPolicy => Label.Number > 0 && Address.Chapter > 0 && !Label.IsScope() && Words is not ['*', '*', .., '*', '*'];
+    public bool IsPolicy => Label.Number > 0 && Address.Chapter > 0 && !Label.IsScope() && !IsHeading;
+
+    /// <summary>All of it is bold, and not only its first and last words.</summary>
+    private bool IsHeading => Words is ['*', '*', .. var inside, '*', '*'] && !inside.Contains("**", StringComparison.Ordinal);
 
     /// <summary>"Environmental Quality · Solid Waste".</summary>
     public string Headings => $"{Chapter} · {Label.Section}".Trim(' ', '·');

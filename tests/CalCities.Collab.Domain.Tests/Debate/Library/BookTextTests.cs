@@ -21,6 +21,9 @@ public sealed class BookTextTests
     [InlineData("Taxes\n• Fund low-\nincome homes.\nThey matter.\n• Two.", "# Taxes|Fund low-income homes. They matter.|Two.", "")]
     [InlineData("Taxes\r\nOne.\r\nTwo.", "# Taxes|One.|Two.", "")]
     [InlineData("# Taxes\n\n12 League of California Cities\n\nOne.", "# Taxes|12 League of California Cities|One.", "")]
+    [InlineData("Parks\n\nWe back bills that:\n\n• Fund trails.\n• Plant trees.\n\nPublic Safety\n\nSupport\n\n1. Grants.",
+        "# Parks|We back bills that:\n- Fund trails.|We back bills that:\n- Plant trees.|# Public Safety|## Support|(1) Grants.", "")]
+    [InlineData("Introduction\nWe meet.\nPublic Safety\n• One.", "## Introduction|We meet.|# Public Safety|One.", "")]
     [InlineData("", "", "")]
     public void A_book_is_divided_as_its_reader_would_and_reads_the_same_when_it_is_imported_again(string text, string marked, string left)
     {
