@@ -52,7 +52,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await using var member = await Reader("eq-member-39");
         await member.Press("Respond", "Called");
         await staff.Finds("Responses by division: 1 of");
-        await staff.Press("Withdraw", "Bills", "Enter a rulemaking or other measure");
+        await staff.Press("Withdraw", "Bills", "More", "Enter a rulemaking or other measure");
         await staff.Fill("What is it about?", "Small engines of parks departments");
         await staff.Page.GetByLabel("Which agency makes the rule?").FillAsync("Air Resources Board");
         await staff.Press("Enter it");

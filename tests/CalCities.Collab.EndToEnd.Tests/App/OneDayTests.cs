@@ -43,7 +43,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClas
         await Decide(chair, member, item: 1);
         await Part(member, "Agenda").GetByText("Street trees").ClickAsync();
         await member.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} ({Session})" }).First.ClickAsync();
-        await OpenTab(member, "Positions");
+        await OpenTab(member, "Debate");
         await Assertions.Expect(Part(member, "Positions")).ToContainTextAsync("The league has no position yet.");
         await using var president = await Enter("board-president", "/groups/board?tab=meetings");
         await using var director = await Enter("board-member-01", "/");
@@ -72,14 +72,14 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClas
         await chair.Page.GetByLabel("Signer’s name and title").FillAsync("Mayor");
         await Press(chair, "Finish the letter");
         await Press(chair, "Mark as sent");
-        await OpenTab(member, "Advocacy");
+        await OpenTab(member, "Overview");
         await Assertions.Expect(Part(member, "Letters")).ToContainTextAsync("1 city has sent its letter");
 
         // The hearing, told by staff who sit there, on the bill's page that the member has open.
         await staff.Page.GetByRole(AriaRole.Navigation, new() { Name = "Places" }).GetByRole(AriaRole.Link, new() { Name = "Hearings" }).ClickAsync();
         await Assertions.Expect(staff.Page.Locator("h1")).ToHaveTextAsync("Hearings");
         await FromStaffMenu(staff, "Enter a hearing that isn’t listed");
-        await OpenTab(member, "Hearings");
+        await OpenTab(member, "History");
         await staff.Page.GetByLabel("Committee", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "CX15" });
         await staff.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(Kernel.California.Day(TestClock.Now).ToString("O", CultureInfo.InvariantCulture));
         await Press(staff, "Continue");

@@ -123,11 +123,15 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         Assert.InRange(button.Y + button.Height, 0, (await phone.Page.Locator(".places").BoundingBoxAsync())!.Y);
 
         await phone.Loaded();
-        await phone.Page.Locator(".tabs summary").PressAsync("Enter");
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = "History" }).PressAsync("Enter");
         await Assertions.Expect(OnPage.Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator(".tabs > a:visible"))
-            .ToHaveTextAsync(["Overview", "Discussion", "History"]);
+            .ToHaveTextAsync(["Overview", "Debate", "Text", "History"]);
+
+        await phone.Page.GotoAsync("/bills");
+        await phone.Loaded();
+        var third = (await phone.Page.Locator("ul.bills > li").Nth(2).BoundingBoxAsync())!;
+        Assert.InRange(third.Y + third.Height, 0, (await phone.Page.Locator(".places").BoundingBoxAsync())!.Y);
 
         await phone.Page.GotoAsync("/bills/202520260SB594");
         await Assertions.Expect(phone.Page.GetByText("Environmental Safety and Toxic Materials Committee has ").First).ToBeVisibleAsync();

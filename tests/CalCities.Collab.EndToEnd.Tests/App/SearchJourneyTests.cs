@@ -56,10 +56,11 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         // A plain link from a live page, as a notice has one, must reach the desk and not a bill called "desk".
         await page.GotoAsync("/bills");
         await member.Loaded();
-        var desk = page.GetByRole(AriaRole.Link, new() { Name = "My bills" });
+        await page.Locator(".page-head summary").PressAsync("Enter");
+        var desk = page.GetByRole(AriaRole.Link, new() { Name = "New list" });
         await desk.EvaluateAsync("link => link.removeAttribute('target')");
         await desk.PressAsync("Enter");
-        await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Bills you follow" })).ToBeVisibleAsync();
+        await Expect(page.GetByLabel("Shared with")).ToBeVisibleAsync();
         await member.Loaded();
         await member.Leave();
     }

@@ -52,7 +52,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
             """);
         await desk.Page.Keyboard.PressAsync("Tab");
         await desk.Page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("5–0 The roll is open. It needs 7");
+        await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("2 more ayes pass it.");
         await Assertions.Expect(watching.Page.Locator(".of-23")).ToHaveTextAsync("District 23 Aye");
         Assert.Empty(await desk.SeriousBarriers());
         var isBack = new TaskCompletionSource();

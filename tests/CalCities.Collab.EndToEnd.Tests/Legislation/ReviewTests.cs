@@ -31,8 +31,10 @@ public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium) : IClas
         await Expect(staff.Page.GetByText($"{watched}: tracked, and the league’s position is Watch.")).ToBeVisibleAsync();
         await using var member = await chromium.Visit(hub.Address);
         await member.SignIn("eq-chair", "/bills");
-        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Community Services", Exact = true }).ClickAsync();
-        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Watched", Exact = true }).ClickAsync();
+        await OnPage.Press(member, "Filter");
+        await member.Page.GetByLabel("Policy area").SelectOptionAsync("Community Services");
+        await Expect(OnPage.Button(member, "Filter (1)")).ToBeVisibleAsync();
+        await member.Page.GetByLabel("League’s position").SelectOptionAsync("Watch");
         await Expect(member.Page.Locator("ul.bills")).ToContainTextAsync($"{watched}");
 
         await staff.Page.Keyboard.TypeAsync("uuu");

@@ -123,11 +123,12 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await Edit(staff);
         await staff.Page.Keyboard.PressAsync("Escape");
         await Expect(Rows(staff).Locator(".btn")).ToBeFocusedAsync();
-        await staff.Page.GetByLabel("Priority of AB 306").PressAsync("W");
+        await staff.Page.GetByLabel("Priority of AB 306").PressAsync("Enter");
+        await staff.Page.GetByRole(AriaRole.Menuitem, new() { Name = "Low priority" }).PressAsync("Enter");
         await Expect(staff.Page.GetByText("Saved the priority of AB 306.")).ToBeVisibleAsync();
         await Expect(staff.Page.GetByLabel("Priority of AB 306")).ToBeFocusedAsync();
 
-        await staff.Page.GetByLabel("Filter by Priority").SelectOptionAsync("Bill to watch");
+        await staff.Page.GetByLabel("Filter by Priority").SelectOptionAsync("Low priority");
         await staff.Page.GetByLabel("Group by").SelectOptionAsync("Position");
         await Expect(Rows(staff)).ToHaveTextAsync(["Oppose (1)"]);
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Undo" }).PressAsync("Enter");

@@ -30,6 +30,10 @@ public abstract record AlertCommand : ICommand
         /// <summary>Set where each is asked to call their own legislators.</summary>
         [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CallScript? Script { get; init; }
+
+        /// <summary>Staff's own subject for its notice and email.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Subject { get; init; }
     }
 
     /// <summary>Corrects what an open alert asks, and its talking points if it has a script.</summary>

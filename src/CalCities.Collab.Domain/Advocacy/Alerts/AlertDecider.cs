@@ -12,6 +12,9 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     /// <summary>What one reads on a phone.</summary>
     public const int MaxAskLength = 600;
 
+    /// <summary>What a list of emails shows of one.</summary>
+    public const int MaxSubjectLength = 120;
+
     /// <summary>Every official of every city.</summary>
     public const int MaxMembers = 5_000;
 
@@ -83,17 +86,31 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     {
         if (Against(bill, league) is { } obstacle)
             return obstacle;
-        var ask = PlainText.Line(c.Ask);
-        return PlainText.IsBlank(ask) || ask.Length > MaxAskLength ? AlertRefusals.BadAsk
-            : c.Due <= given.Time || c.Due - given.Time > Furthest ? AlertRefusals.BadDue
-            : c.Members.IsDefaultOrEmpty || c.Members.Length > MaxMembers || c.To.IsDefaultOrEmpty || c.Members.DistinctBy(member => member.Member).Count() < c.Members.Length ? AlertRefusals.Nobody
-            : state.Alerts.Length >= MaxAlerts ? AlertRefusals.TooMany
-            : CallRules.Against(c) is { } refusal ? refusal
-            : state.Open.Any(alert => IsDoublePress(alert, c, given.Time)) ? Decision<AlertEvent>.Accept()
-            : new AlertEvent.Called(state.Alerts.Length + 1, bill!.Number, league!.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)],
-                c.Members, Byline.Of(by.Standing, GroupId.Board))
-            { Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null };
+        var (ask, subject) = (PlainText.Line(c.Ask), PlainText.Line(c.Subject));
+        if (PlainText.IsBlank(ask) || ask.Length > MaxAskLength)
+            return AlertRefusals.BadAsk;
+        if (subject.Length > MaxSubjectLength)
+            return AlertRefusals.SubjectTooLong;
+        if (c.Due <= given.Time || c.Due - given.Time > Furthest)
+            return AlertRefusals.BadDue;
+        if (!NamesPeople(c))
+            return AlertRefusals.Nobody;
+        if (state.Alerts.Length >= MaxAlerts)
+            return AlertRefusals.TooMany;
+        if (CallRules.Against(c) is { } refusal)
+            return refusal;
+        if (state.Open.Any(alert => IsDoublePress(alert, c, given.Time)))
+            return Decision<AlertEvent>.Accept();
+        return new AlertEvent.Called(state.Alerts.Length + 1, bill!.Number, league!.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)],
+            c.Members, Byline.Of(by.Standing, GroupId.Board))
+        {
+            Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null,
+            Subject = PlainText.IsBlank(subject) ? null : subject,
+        };
     }
+
+    private static bool NamesPeople(AlertCommand.Call c) => !c.Members.IsDefaultOrEmpty && !c.To.IsDefaultOrEmpty
+        && c.Members.Length <= MaxMembers && c.Members.DistinctBy(member => member.Member).Count() == c.Members.Length;
 
     private static Decision<AlertEvent> SetDeadline(AlertView state, AlertCommand.SetDeadline c, Actor.Person by, DateTimeOffset now)
     {

@@ -19,6 +19,10 @@ public abstract record AlertEvent
         [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CallScript? Script { get; init; }
 
+        /// <summary>Staff's own subject for its notice and email.</summary>
+        [Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Subject { get; init; }
+
         public string InWords => Collab.Alerts.Alert.InWords(Due, Ask);
     }
 

@@ -32,11 +32,12 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         };
     }
 
+    public static string UsualSubject(string number) => $"The league asks you to act on {number} and report back.";
+
     private static NoticeAction[] Call(BillId bill, SubjectId subject, AlertEvent.Called e)
     {
         var asked = Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert));
-        var sentence = $"The league asks you to act on {e.Number} and report back.";
-        var notice = new Notice(Called, subject, e.Number, sentence, $"/alerts/{bill}")
+        var notice = new Notice(Called, subject, e.Number, e.Subject ?? UsualSubject(e.Number), $"/alerts/{bill}")
         { Excerpt = e.InWords, Key = KeyOf(e.Alert), Due = e.Due };
         var join = new Join(asked, Audience.Of(e.Members.Select(one => one.Member)));
         if (e.Script is null)

@@ -19,6 +19,8 @@ public static class AlertRefusals
         "The league's position is Watch, Neutral or No position, so there is no action to request. "
         + "Send an alert once the Board supports or opposes the bill.");
     public static readonly Refusal BadAsk = new("BadAsk", $"Say what they should do, in 1 to {AlertDecider.MaxAskLength} characters, such as: Call your senator and ask for an aye vote.");
+    public static readonly Refusal SubjectTooLong =
+        new("SubjectTooLong", $"Shorten the subject to {AlertDecider.MaxSubjectLength} characters.");
     public static readonly Refusal BadDue = new("BadDue", "Choose a deadline within the next year.");
     public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups that have members, up to {AlertDecider.MaxMembers} people.");
     public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} action alerts have gone out on this bill. Post anything more in its discussion.");

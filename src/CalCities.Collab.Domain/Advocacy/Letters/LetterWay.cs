@@ -11,18 +11,20 @@ namespace CalCities.Collab.Letters;
 /// </summary>
 public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words, ImmutableArray<string> Still)
 {
+    private const string NobodyDecides = "Nobody is deciding on it now. Follow the bill to hear if it moves again.";
+
     public static readonly Addressee Governor = new(AddresseeKind.Governor, "", "Governor");
 
     /// <summary>Hearings: those that the hub knows of the bill; without them what its history tells. Rules: how committees take letters; null before staff have set any.</summary>
     public static LetterWay Now(
         BillView bill, DateTimeOffset now, HearingList? hearings = null, LetterRules? rules = null, LegislativeCalendar? calendar = null)
     {
-        var status = BillStatus.Of(bill);
-        if (status.HasEnded)
-            return new(null, null, $"{Ending(bill, status.State)}. Letters are closed.", []);
-        if (status.IsStopped && !Coming(hearings, now).Any())
-            return new(null, null, $"{status.Words}. Nobody is deciding on it now. Follow the bill to hear if it moves again.", []);
-        var way = ByPlace(bill, now, hearings, rules ?? LetterRules.Initial, calendar ?? LegislativeCalendar.Empty);
+        var outlook = BillOutlook.Of(bill, hearings?.Rows ?? [], calendar ?? LegislativeCalendar.Empty, now);
+        if (outlook.Status.HasEnded)
+            return new(null, null, $"{Ending(bill, outlook.Status.State)}. Letters are closed.", []);
+        if (outlook is { Status.IsStopped: true, Hearing: null })
+            return new(null, null, $"{outlook.Status.Words}. {NobodyDecides}", []);
+        var way = ToHolder(bill, outlook, now, hearings, rules ?? LetterRules.Initial, calendar ?? LegislativeCalendar.Empty);
         if (LastHearing(way.To, hearings, now) is { Bills: [{ Outcome: { } outcome }] } heard)
         {
             var words = $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.";
@@ -40,26 +42,32 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         return way with { Words = $"The {CommitteeOf(today[0]).Name} hears it today.{rest}" };
     }
 
-    private static LetterWay ByPlace(
-        BillView bill, DateTimeOffset now, HearingList? hearings, LetterRules rules, LegislativeCalendar calendar) => bill.PlaceNow() switch
+    private static LetterWay ToHolder(
+        BillView bill, BillOutlook outlook, DateTimeOffset now, HearingList? hearings, LetterRules rules, LegislativeCalendar calendar)
+    {
+        if (bill.Facts is { } facts)
+            return OfMeasure(bill.Number!.Rules, facts, now);
+        if (outlook.Holder == DecidingBody.Governor)
+            return BeforeGovernor(GovernorsClock.Of(bill, calendar), now);
+        if (outlook.Holder?.IsCommittee() is false)
         {
-            _ when bill.Facts is { } facts => OfMeasure(bill.Number!.Rules, facts, now),
-            { House: "Governor" } or { Location: "Enrollment" } => BeforeGovernor(GovernorsClock.Of(bill, calendar), now),
-            { House: { } house, Secondary: "Committee", Location: { } code } =>
-                BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", rules.Of(code), now, hearings),
-            { House: { } house and ("Assembly" or "Senate"), Secondary: "Floor" } =>
-                new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []),
-            _ when Coming(hearings, now).FirstOrDefault() is { } next =>
-                BeforeCommittee(bill, CommitteeOf(next).Name, rules.Of(next.Hearing.Committee), now, hearings),
-            { Status: not "Pending Referral" } =>
-                new(null, null, "The bill is between steps. As soon as a committee or a floor has it, you can write from here.", []),
-            _ => new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", []),
-        };
+            var house = outlook.Holder.Code[0] == 'S' ? "Senate" : "Assembly";
+            return new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []);
+        }
+
+        // After a result that names no next committee, the one that heard the bill still gets letters.
+        var heard = outlook.Heard is { Hearing.IsFloor: false } row ? new DecidingBody(row.Hearing.Committee, row.Committee) : null;
+        if ((outlook.Holder ?? outlook.Next ?? heard) is { } committee)
+            return BeforeCommittee(bill, $"{committee.Name} Committee", rules.Of(committee.Code), now, hearings);
+        return outlook.Status.State is BillState.AwaitingReferral or BillState.Unknown
+            ? new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", [])
+            : new(null, null, "The bill is between steps. As soon as a committee or a floor has it, you can write from here.", []);
+    }
 
     /// <summary>To whom a city may write: who has the bill, the houses, the Governor where the bill will come to one, and other committees that are to hear it.</summary>
     public static ImmutableArray<Addressee> All(BillView bill, DateTimeOffset now, HearingList? hearings = null)
     {
-        List<Addressee?> all = [Now(bill, now).To];
+        List<Addressee?> all = [Now(bill, now, hearings).To, Now(bill, now).To];
         if (bill.Number!.Rules.LettersGoTo == LetterRecipient.Legislature)
             all.AddRange([FloorOf("Assembly"), FloorOf("Senate"), bill.Number.IsResolution ? null : Governor]);
         return [.. all.OfType<Addressee>().Concat(Coming(hearings, now).Select(CommitteeOf)).DistinctBy(to => (to.Kind, to.Code))];
@@ -82,10 +90,7 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
     public static Addressee CommitteeOf(HearingRow hearing) => new(AddresseeKind.Committee, hearing.Hearing.Committee, $"{hearing.Committee} Committee");
 
     private static IEnumerable<HearingRow> Coming(HearingList? hearings, DateTimeOffset now) =>
-        from row in hearings?.Rows ?? []
-        where row.Hearing.Day >= California.Day(now) || row.IsLive(now)
-        where !row.Hearing.IsFloor && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set, Outcome: null }] }
-        select row;
+        BillOutlook.Coming(hearings?.Rows ?? [], now);
 
     /// <summary>The last hearing of the committee that has the bill, unless that was weeks ago.</summary>
     private static HearingRow? LastHearing(Addressee? to, HearingList? hearings, DateTimeOffset now) =>

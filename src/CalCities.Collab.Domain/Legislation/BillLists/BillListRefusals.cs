@@ -5,7 +5,7 @@ namespace CalCities.Collab.BillLists;
 public static class BillListRefusals
 {
     public static readonly Refusal NoSuchList = new("NoSuchList",
-        "This list doesn’t exist or isn’t shared with you. Choose one of your lists under My bills.");
+        "This list doesn’t exist or isn’t shared with you. Choose one of your lists under Bills.");
 
     public static readonly Refusal ListExists = new("ListExists", "This list was already created. Reload the page to create another.");
 

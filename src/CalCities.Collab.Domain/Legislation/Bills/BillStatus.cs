@@ -37,7 +37,7 @@ public enum BillState
     Renumbered = 21,
 }
 
-/// <summary>A measure's status. Every page, list, export and report takes it from <see cref="Of"/>.</summary>
+/// <summary>A measure's status by the Legislature's record. Members get it through <see cref="BillOutlook"/>.</summary>
 /// <param name="Words">The state and the place together: "Held in Assembly Appropriations Committee".</param>
 public sealed partial record BillStatus(BillState State, string Words)
 {
@@ -184,6 +184,7 @@ public sealed partial record BillStatus(BillState State, string Words)
         { House: null } => place.Print,
         { House: "Secretary of State" } => "With the Secretary of State",
         { Secondary: "Committee", Location: { } code } => $"{place.House} {bill.NameOf(code)} Committee",
+        { Secondary: "Committee" } => $"{place.House} committee",
         { Secondary: "Floor", Location: "Inactive" } => $"{place.House} inactive file",
         { Secondary: "Floor", Location: { } file } => $"{place.House} floor, {file.ToLowerInvariant()}",
         { Secondary: "Floor" } => $"{place.House} floor",

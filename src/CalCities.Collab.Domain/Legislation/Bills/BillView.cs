@@ -201,22 +201,11 @@ public sealed record BillView(
         Committees.TryGetValue(location, out var committee) ? committee.Name : location switch
         {
             "AFLOOR" or "SFLOOR" => "Floor",
-            _ => location,
+            _ => BillPlaces.OnItsWayTo(this) is { } next && next.Code == location ? next.Name : location,
         };
 
-    /// <summary>
-    /// Its place, with the committee that has it. The Legislature names none after some rows, and while it reprints an author's amendments.
-    /// </summary>
-    public BillPlace? PlaceNow()
-    {
-        var isReprinted = Place is { Secondary: "E&E", Location: "Engrossing" }
-            && History.LastOrDefault(action => !action.IsAside())
-                ?.Text.StartsWith("From committee chair", StringComparison.Ordinal) is true;
-        if (!isReprinted && Place is not { Secondary: "Committee", Location: null })
-            return Place;
-        var last = History.LastOrDefault(action => action is { Secondary: "Committee", Location: not null });
-        return last is not null && last.House == Place!.House ? Place with { Secondary = "Committee", Location = last.Location } : Place;
-    }
+    /// <summary>Its place, with the committee that has it or that it was just sent to.</summary>
+    public BillPlace? PlaceNow() => BillPlaces.Now(this);
 
     /// <summary>Its <see cref="BillStatus"/> in words.</summary>
     public string Whereabouts => BillStatus.Of(this).Words;

@@ -9,29 +9,7 @@ public static class PlainActions
 
     private const string Day = "([a-z]+ [0-9]{1,2})";
 
-    /// <summary>Both houses' committees. Points, commas, blanks and ampersands vary between the words of an abbreviation.</summary>
-    private static readonly (string Words, string Name)[] Committees =
-    [
-        ("A A R", "Accountability and Administrative Review"), ("A E S T", "Arts, Entertainment, Sports, and Tourism"),
-        ("AGING L T C", "Aging and Long-Term Care"), ("AGRI", "Agriculture"), ("APPR", "Appropriations"),
-        ("B F", "Banking and Finance"), ("B F I", "Banking and Financial Institutions"), ("B F R", "Budget and Fiscal Review"),
-        ("B P", "Business and Professions"), ("B P E D", "Business, Professions and Economic Development"), ("BUDGET", "Budget"),
-        ("C C", "Communications and Conveyance"), ("E C A", "Elections and Constitutional Amendments"),
-        ("E D G H I", "Economic Development, Growth, and Household Impact"), ("E M", "Emergency Management"),
-        ("E Q", "Environmental Quality"), ("E S T M", "Environmental Safety and Toxic Materials"),
-        ("E U C", "Energy, Utilities and Communications"), ("ED", "Education"), ("ELECTIONS", "Elections"),
-        ("G O", "Governmental Organization"), ("GOV F", "Governance and Finance"), ("H C D", "Housing and Community Development"),
-        ("HEALTH", "Health"), ("HIGHER ED", "Higher Education"), ("HOUSING", "Housing"), ("HUM S", "Human Services"),
-        ("HUMAN S", "Human Services"), ("INS", "Insurance"), ("JUD", "Judiciary"), ("L E", "Labor and Employment"),
-        ("L GOV", "Local Government"), ("L P E R", "Labor, Public Employment and Retirement"), ("M V A", "Military and Veterans Affairs"),
-        ("N R W", "Natural Resources and Water"), ("NAT RES", "Natural Resources"), ("P C P", "Privacy and Consumer Protection"),
-        ("P E R", "Public Employment and Retirement"), ("PUB S", "Public Safety"), ("REV TAX", "Revenue and Taxation"), ("RLS", "Rules"),
-        ("TRANS", "Transportation"), ("U E", "Utilities and Energy"), ("W P W", "Water, Parks and Wildlife"),
-    ];
-
-    /// <summary>The longest first, since one abbreviation can be the start of another.</summary>
-    private static readonly string AnyCommittee = string.Join('|', Committees.OrderByDescending(one => one.Words.Length)
-        .Select(one => one.Words.Replace(" ", "[ .,&]*", StringComparison.Ordinal)));
+    private static readonly string AnyCommittee = StandingCommittees.AnyAbbreviation;
 
     private static readonly Regex Committee = Pattern($@"\b(?:{AnyCommittee})\b");
 
@@ -133,16 +111,12 @@ public static class PlainActions
     private static string Spelled(Match referral)
     {
         var after = referral.Groups["after"].Value;
-        string[] names = [.. Committee.Matches(referral.Groups["names"].Value).Select(one => $"the {NameOf(one.Value)} Committee")];
+        string[] names =
+            [.. Committee.Matches(referral.Groups["names"].Value).Select(one => $"the {StandingCommittees.NameOf(one.Value)} Committee")];
         var all = names is [.. var first, var last] && first.Length > 0 ? $"{string.Join(", ", first)} and {last}" : names[0];
         var goesOn = after is ")" or [',', ..] || (after is [' ', var next] && char.IsLower(next));
         return $"{(referral.Groups["in"].Success ? "in " : "")}{all}{(goesOn ? "" : ".")}{after}";
     }
-
-    private static string NameOf(string abbreviation) =>
-        Committees.First(one => Letters(one.Words).Equals(Letters(abbreviation), StringComparison.OrdinalIgnoreCase)).Name;
-
-    private static string Letters(string text) => string.Concat(text.Where(char.IsAsciiLetter));
 
     private static Regex Pattern(string pattern) => new(pattern, Options, Regex.InfiniteMatchTimeout);
 }

@@ -59,6 +59,13 @@ public sealed record BillHeard(
 
     public bool NeedsNoConfirming => IsOfficial || this is { IsDone: true, Last.IsConfirmed: true };
 
+    /// <summary>The hearing doesn't wait for it. Reconsideration is usually used on a later day.</summary>
+    public bool IsFinished() => IsDone || IsOfficial || Last?.Moment.Kind == MomentKind.ReconsiderationGranted;
+
+    /// <summary>Its result came as totals, and another reporter may still add the names.</summary>
+    public bool LacksNames() =>
+        !IsOfficial && Last is { Moment: { Kind: MomentKind.Passed or MomentKind.Failed, Ayes: not null }, Votes: [] };
+
     /// <summary>Whether this is a result.</summary>
     public static bool Ends(MomentKind kind) => kind is MomentKind.Passed or MomentKind.Failed or MomentKind.TestimonyOnly
         or MomentKind.PulledByAuthor or MomentKind.Held or MomentKind.OnSuspense or MomentKind.TwoYearBill;

@@ -21,6 +21,8 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
             Counted = (count, title) => $"{count} reports from the {title} are waiting for you to confirm them.",
         };
 
+    public static readonly NoticeType ReportLost = new("report-lost", InboxKind.Bills, NoticeType.AnyMember) { StandsAlone = true };
+
     public static readonly NoticeType LetterDue = new("letter-due", InboxKind.Letters, NoticeType.AnyMember);
 
     public static int Version => 2;
@@ -32,12 +34,15 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. TellNext(hearing, view, e)],
             HearingEvent.Reported e => [.. StopAsking(hearing, view.Find(e.Bill)!), .. TellNext(hearing, view, e)],
-            HearingEvent.ResultsReported or HearingEvent.RecordTaken =>
-                view.BillsOf(recorded.Event).SelectMany(bill => Settle(hearing, view, bill)),
+            HearingEvent.ResultsReported e => e.Results.SelectMany(result => Settle(hearing, view, result.Bill)),
+            HearingEvent.RecordTaken e => [.. Settle(hearing, view, e.Bill), .. TellOverruled(hearing, view, view.Find(e.Bill)!)],
             HearingEvent.Confirmed e =>
                 [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. StopAsking(hearing, view.BillOf(e.Entry))],
             HearingEvent.Struck e =>
-                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillOf(e.Entry))],
+            [
+                new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillOf(e.Entry)),
+                .. TellStruck(hearing, view, e),
+            ],
             HearingEvent.LettersDueSoon e => e.Bills.Select((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
             HearingEvent.LetterReminderSet when view.Reminder is { WasEverSent: true } =>
                 view.Bills.Select(bill => new Withdraw(SubjectOf(bill.Bill), ReminderKey(hearing))),
@@ -54,6 +59,32 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var sentence = $"{e.By.DisplayName} reported on {number} from the {title}, and is waiting for you to confirm it.";
         var notice = new Notice(ReportWaits, SubjectId.Of(hearing.Stream), title, sentence, $"/hearings/{hearing}");
         return new(Audiences.Staff, notice with { Excerpt = $"{number}: {e.Moment.InWords()}", Key = ReportKey(hearing, view, e.Entry) });
+    }
+
+    private static NoticeAction[] TellStruck(HearingId hearing, HearingView view, HearingEvent.Struck e)
+    {
+        var bill = view.BillOf(e.Entry);
+        var entry = bill.Entries.First(one => one.Entry == e.Entry);
+        var sentence = $"{e.By.DisplayName} took back the result that you reported on {bill.Number}.";
+        return BillHeard.Ends(entry.Moment.Kind) ? [TellReporter(hearing, view, entry, sentence)] : [];
+    }
+
+    private static NoticeAction[] TellOverruled(HearingId hearing, HearingView view, BillHeard bill)
+    {
+        var entry = bill.Entries.LastOrDefault(one => one.StruckBy is null && BillHeard.Ends(one.Moment.Kind));
+        if (entry is null || bill.Overruled() is null)
+            return [];
+        return [TellReporter(hearing, view, entry, $"The official result on {bill.Number} differs from yours: {bill.Outcome!.InWords()}.")];
+    }
+
+    private static Tell TellReporter(HearingId hearing, HearingView view, HearingEntry entry, string sentence)
+    {
+        var notice = new Notice(ReportLost, SubjectId.Of(hearing.Stream), TitleOf(hearing, view), sentence, $"/hearings/{hearing}")
+        {
+            Excerpt = $"You reported: {entry.Moment.InWords()}",
+            Key = FormattableString.Invariant($"lost/{hearing}/{entry.Entry}"),
+        };
+        return new(Audience.Of(entry.Who), notice) { Once = new() };
     }
 
     /// <summary>A bill that comes up is no longer next. Followers of the one after it are told, without waiting for staff.</summary>

@@ -16,6 +16,11 @@ public sealed record HearingBillRow(
     /// <summary>The room or the Legislature has said what happened to it.</summary>
     public bool IsHeard { get; init; }
 
+    /// <inheritdoc cref="BillHeard.IsFinished"/>
+    public bool IsFinished { get; init; }
+
+    public DateTimeOffset? LastReport { get; init; }
+
     /// <summary>Its <see cref="BillHeard.Settled"/> outcome, without the members' names.</summary>
     public HearingOutcome? Outcome { get; init; }
 
@@ -52,4 +57,9 @@ public sealed record HearingRow(
 }
 
 /// <summary>Some hearings, by day and hour.</summary>
-public sealed record HearingList(ImmutableArray<HearingRow> Rows);
+public sealed record HearingList(ImmutableArray<HearingRow> Rows)
+{
+    /// <summary>Each bill's hearings, which then hold that bill alone.</summary>
+    public ILookup<BillId, HearingRow> ByBill() =>
+        Rows.SelectMany(row => row.Bills, (row, bill) => row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
+}

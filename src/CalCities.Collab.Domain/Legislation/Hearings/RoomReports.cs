@@ -30,14 +30,14 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         var confirms = isStaff && before is { IsByStaff: false } && !bill.IsDone;
         if ((before?.Vote.Ballot ?? Ballot.NotVoting) == c.Ballot && !confirms)
             return Decision<HearingEvent>.Accept();
-        if (bill.IsDone)
+        if (bill.IsDone && !bill.LacksNames())
             return HearingRefusals.ResultIsIn;
         if (before is { IsByStaff: true } && !isStaff)
             return HearingRefusals.NotYours;
         if (state.MarkCount >= HearingDecider.MaxMarks || state.LastEntry >= HearingDecider.MaxEntries)
             return HearingRefusals.TooMuch;
         var marked = new HearingEvent.VoteMarked(c.Bill, mark, byline);
-        if (OpenRoll.Of(bill) is not null)
+        if (bill.IsDone || OpenRoll.Of(bill) is not null)
             return marked;
         return Decision<HearingEvent>.Accept(Reported(bill, new(MomentKind.RollOpened, null, null, "")), marked);
     }
@@ -84,7 +84,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         return bill.Round != round ? HearingRefusals.RollChanged : null;
     }
 
-    /// <summary>A second report of the same is a repeat, and from staff a confirmation.</summary>
+    /// <summary>A second report of the same is a repeat, and from staff a confirmation. One with names stands beside the totals.</summary>
     private Decision<HearingEvent> Add(BillHeard bill, Moment? moment, ImmutableArray<MemberVote>? votes)
     {
         if (moment is null || !Enum.IsDefined(moment.Kind) || PlainText.Line(moment.Words).Length > HearingDecider.MaxWordsLength)
@@ -94,8 +94,10 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         if (BillHeard.Ends(moment.Kind) && HearingDecider.AgainstResult(state, hearing, by.Standing, given.Time) is { } tooEarly)
             return tooEarly;
         moment = moment with { Words = PlainText.Line(moment.Words) };
-        // That a bill is up is news again once another was.
-        if (bill.Last is { } last && last.Moment == moment && (moment.Kind != MomentKind.ItemUp || state.UpNow == bill))
+        if (state.LastEntry < HearingDecider.MaxEntries && bill.Last is { } totals && votes is not null && bill.LacksNames()
+            && IsSameCount(totals.Moment, moment))
+            return Counted(bill, moment.Words == "" ? totals.Moment : moment, votes);
+        if (bill.Last is { } last && IsRepeat(bill, last.Moment, moment))
             return isStaff && !last.IsConfirmed ? new HearingEvent.Confirmed(last.Entry, byline) : Decision<HearingEvent>.Accept();
         if (moment.Kind == MomentKind.ReconsiderationGranted && bill.Last?.Moment.Kind != MomentKind.Failed)
             return HearingRefusals.NothingToReconsider;
@@ -103,8 +105,17 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.ResultIsIn;
         if (state.LastEntry >= HearingDecider.MaxEntries)
             return HearingRefusals.TooMuch;
-        return Reported(bill, moment) with { Seats = moment.Ayes is null ? null : members?.Seats, Votes = votes };
+        return Counted(bill, moment, votes);
     }
+
+    /// <summary>That a bill is up is news again once another was.</summary>
+    private bool IsRepeat(BillHeard bill, Moment last, Moment moment) =>
+        last == moment && (moment.Kind != MomentKind.ItemUp || state.UpNow == bill);
+
+    private static bool IsSameCount(Moment one, Moment other) => (one.Kind, one.Ayes, one.Noes) == (other.Kind, other.Ayes, other.Noes);
+
+    private HearingEvent.Reported Counted(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes) =>
+        Reported(bill, moment) with { Seats = moment.Ayes is null ? null : members?.Seats, Votes = votes };
 
     private Refusal? AgainstCount(Moment moment)
     {

@@ -49,6 +49,7 @@ public abstract record BillReviewCommand : ICommand
         Mark { Changes.IsDefault: false } c =>
             [c.Area.Stream, .. c.Changes.Select(change => change?.To).OfType<BillMark>().Select(mark => mark.Bill.Stream)],
         Assign { Bills.IsDefault: false } c => [.. c.Bills.Select(bill => bill.Stream), .. c.Lead is { } lead ? new[] { lead.Stream } : []],
+        Note c => [c.Bill.Stream],
         Import { Change.To: { } mark, Areas.IsDefault: false } c =>
             [mark.Bill.Stream, .. c.Areas.Select(area => area.Stream), .. c.Lead is { } lead ? new[] { lead.Stream } : []],
         _ => [],
@@ -60,6 +61,10 @@ public abstract record BillReviewCommand : ICommand
     /// <summary>Names the bills' lead lobbyist. With none, that of their area leads.</summary>
     [GenerateSerializer, Immutable, Alias("reviews.assign")]
     public sealed record Assign(ImmutableArray<BillId> Bills, MemberId? Lead) : BillReviewCommand;
+
+    /// <summary>Replaces staff's private note on a bill. Shown is the text that its writer started from.</summary>
+    [GenerateSerializer, Immutable, Alias("reviews.note")]
+    public sealed record Note(BillId Bill, string Text, string Shown) : BillReviewCommand;
 
     /// <summary>One bill's areas and lead from an import or its undoing; by the hub's rule alone. What has changed since stays.</summary>
     [GenerateSerializer, Immutable, Alias("reviews.import")]
@@ -74,6 +79,9 @@ public abstract record BillReviewEvent
 
     [GenerateSerializer, Immutable, Alias("reviews.marked.v1")]
     public sealed record Marked(GroupId Area, BillMark Mark) : BillReviewEvent;
+
+    [GenerateSerializer, Immutable, Alias("reviews.noted.v1")]
+    public sealed record Noted(BillId Bill, string Text) : BillReviewEvent;
 
     [GenerateSerializer, Immutable, Alias("reviews.assigned.v1")]
     public sealed record Assigned(BillId Bill, MemberId? Lead) : BillReviewEvent
@@ -90,6 +98,10 @@ public sealed record BillReview(
     ImmutableDictionary<GroupId, ImmutableDictionary<BillId, BillMark>> Marks, ImmutableDictionary<BillId, MemberId> Leads)
     : IView<BillReview, BillReviewEvent>
 {
+    /// <summary>Staff's private notes.</summary>
+    [Id(2)]
+    public ImmutableDictionary<BillId, string> Notes { get; init; } = [];
+
     public static BillReview Empty { get; } = new([], []);
 
     public static BillReview Blank(StreamId stream) => Empty;
@@ -99,6 +111,7 @@ public sealed record BillReview(
         BillReviewEvent.Marked e => view with { Marks = view.Marks.SetItem(e.Area, view.In(e.Area).SetItem(e.Mark.Bill, e.Mark)) },
         BillReviewEvent.Assigned { Lead: { } lead } e => view with { Leads = view.Leads.SetItem(e.Bill, lead) },
         BillReviewEvent.Assigned e => view with { Leads = view.Leads.Remove(e.Bill) },
+        BillReviewEvent.Noted e => view with { Notes = view.Notes.SetItem(e.Bill, e.Text) },
         _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
@@ -106,12 +119,14 @@ public sealed record BillReview(
 
     public MemberId? AssignedTo(BillId bill) => Leads.TryGetValue(bill, out var lead) ? lead : null;
 
+    public string NoteOn(BillId bill) => Notes.GetValueOrDefault(bill, "");
+
     public IEnumerable<GroupId> AreasOf(BillId bill) => Marks.Keys.Where(area => MarkOf(area, bill).Verdict == Verdict.Tracked);
 
     private ImmutableDictionary<BillId, BillMark> In(GroupId area) => Marks.GetValueOrDefault(area) ?? [];
 }
 
-/// <summary>What staff set aside is for staff alone.</summary>
+/// <summary>What staff set aside, and their notes, are for staff alone.</summary>
 public sealed class BillReviewSight : ISight<BillReview, BillReviewEvent>
 {
     public static BillReview? For(Viewer viewer, BillReview view) => PolicyAreaRights.MayReview(viewer.Standing) ? view : null;

@@ -10,8 +10,11 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
     /// <summary>The door reads a fact for each bill, and one for the area or the lead.</summary>
     public const int MaxBills = ICommand.MaxNeeds - 1;
 
+    /// <summary>Half a page. All notes of a session are read together.</summary>
+    public const int MaxNoteLength = 2_000;
+
     public static BillReview Initial => BillReview.Empty;
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<BillReviewEvent> Decide(BillReview state, BillReviewCommand command, Circumstances given) => command switch
     {
@@ -19,6 +22,7 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
         _ when PolicyAreaRights.Review.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
         BillReviewCommand.Mark c => Mark(state, c, given),
         BillReviewCommand.Assign c => Assign(state, c, given),
+        BillReviewCommand.Note c => Note(state, c, given),
         _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
     };
 
@@ -46,6 +50,20 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
             return PolicyAreaRefusals.LeadIsNotStaff;
         return Decision<BillReviewEvent>.Accept(
             [.. from bill in c.Bills.Distinct() where state.AssignedTo(bill) != c.Lead select new BillReviewEvent.Assigned(bill, c.Lead)]);
+    }
+
+    private static Decision<BillReviewEvent> Note(BillReview state, BillReviewCommand.Note c, Circumstances given)
+    {
+        var text = PlainText.Lines(c.Text).Trim();
+        if (FactOf(c.Bill, given) is null)
+            return PolicyAreaRefusals.NotOfSession;
+        if (text.Length > MaxNoteLength)
+            return PolicyAreaRefusals.StaffNoteTooLong;
+        if (text == state.NoteOn(c.Bill))
+            return Decision<BillReviewEvent>.Accept();
+        if (c.Shown != state.NoteOn(c.Bill))
+            return PolicyAreaRefusals.NotedMeanwhile;
+        return new BillReviewEvent.Noted(c.Bill, text);
     }
 
     private static Decision<BillReviewEvent> Import(BillReview state, BillReviewCommand.Import c, Circumstances given)

@@ -31,7 +31,9 @@ public sealed class BillReviewNotices : INoticeRules<BillReviewEvent>
             };
         }
 
-        var (assigned, subject) = ((BillReviewEvent.Assigned)recorded.Event, SubjectId.Of(recorded.Stream));
+        if (recorded.Event is not BillReviewEvent.Assigned assigned)
+            return [];
+        var subject = SubjectId.Of(recorded.Stream);
         var notice = new Notice(Assigned, subject, "Review bills", $"You are now the lead lobbyist on {assigned.Bill.Number}.",
             $"/admin/review?session={recorded.Stream.Key}&tab=mine")
         {

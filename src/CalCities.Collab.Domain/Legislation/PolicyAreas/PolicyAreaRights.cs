@@ -9,7 +9,7 @@ namespace CalCities.Collab.PolicyAreas;
 public sealed class PolicyAreaRights : IRights
 {
     public static readonly Right Review = new("any", ActorKinds.Staff, PolicyAreaRefusals.StaffReview,
-        "areas.set", "reviews.mark", "reviews.assign", "see area-rules", "see bill-review")
+        "areas.set", "reviews.mark", "reviews.assign", "reviews.note", "see area-rules", "see bill-review")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     public static readonly Right Import = new("any", ActorKinds.Rule, PolicyAreaRefusals.StaffReview, "reviews.import");
@@ -38,6 +38,10 @@ public static class PolicyAreaRefusals
         + "Split a longer one over two lines.");
     public static readonly Refusal RulesChanged = new("RulesChanged",
         "Someone else just changed this area. Open it in another tab to compare, then save again.");
+    public static readonly Refusal StaffNoteTooLong = new("StaffNoteTooLong",
+        FormattableString.Invariant($"Shorten the note to {BillReviewDecider.MaxNoteLength:N0} characters."));
+    public static readonly Refusal NotedMeanwhile = new("NotedMeanwhile",
+        "A colleague just changed this note. Read theirs, add what you want to keep of it, and save again.");
     public static readonly Refusal NotOfSession = new("NotOfSession", "Choose bills of this session that the hub has.");
     public static readonly Refusal ReviewedMeanwhile = new("ReviewedMeanwhile",
         "A colleague just reviewed one of these bills, so nothing was changed. Look at the list again.");

@@ -30,6 +30,10 @@ public static class California
     /// <summary>"Nov 23, 2026".</summary>
     public static string Date(DateOnly day) => day.ToString("MMM d, yyyy", CultureInfo.InvariantCulture);
 
+    /// <summary>"Nov 23", with its year unless that is this one.</summary>
+    public static string Date(DateOnly day, DateOnly today) =>
+        day.Year == today.Year ? day.ToString("MMM d", CultureInfo.InvariantCulture) : Date(day);
+
     public static string Date(DateTimeOffset instant) => Date(Day(instant));
 
     /// <summary>"November 23, 2026".</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 
@@ -17,7 +18,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
             house = @House, secondary = @Secondary, location = @Location, status = @status, state = @state, whereabouts = @Words,
             history_ended = @ended, session_result = @sessionResult, last_date = @lastDate, last_action = @lastAction,
             imported = @imported, version = @version, as_of = @asOf, rewrite = @rewrite, committees = @committees,
-            sections = @sections, deadlines = @deadlines, missed = @missed
+            sections = @sections, deadlines = @deadlines, missed = @missed, progress = @progress
         where bill = @bill
         """;
 
@@ -25,7 +26,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
     private readonly ViewCache views = new(store, kinds, maxEvents: 2_000);
 
     public string Name => IndexName;
-    public int Version => 7;
+    public int Version => 8;
     public IReadOnlyList<string> Tables => ["bills", "bill_committees"];
 
     public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
@@ -66,8 +67,8 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
 
     private static object RowOf(BillView bill, long version)
     {
-        var (number, status, last, prints) = (bill.Number!, BillStatus.Of(bill), bill.History.LastOrDefault(), bill.Prints);
-        var place = bill.PlaceNow();
+        var (number, progress, last, prints) = (bill.Number!, BillProgress.Of(bill), bill.History.LastOrDefault(), bill.Prints);
+        var (status, place) = (progress.Status, bill.PlaceNow());
         var committees = bill.History.Where(action => action.Secondary == "Committee").Select(action => action.Location);
         return new
         {
@@ -82,6 +83,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
             status = bill.OfficialStatus ?? "",
             state = (int)status.State,
             status.Words,
+            progress = JsonSerializer.Serialize(progress, Kinds.Json),
             ended = BillView.EndOf(bill.History, bill.Place) is null ? 0 : 1,
             sessionResult = (int?)bill.SessionEnd?.Result,
             lastDate = last?.Date.ToString("o", CultureInfo.InvariantCulture) ?? "",

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
@@ -51,6 +52,14 @@ public sealed record BillSearch(
 
     /// <summary>True for the positions that ask for an aye or would with amendments, false for those that oppose.</summary>
     public bool? Supports { get; init; }
+
+    /// <summary>The league's priority bills, the hot ones included.</summary>
+    public bool IsPriority { get; init; }
+
+    /// <summary>The bills of a list. The caller checks who may see it.</summary>
+    public ImmutableArray<BillId>? Among { get; init; }
+
+    public int PageSize { get; init; } = BillQueries.PageSize;
 }
 
 /// <summary>A bill in a list; LastDate is null before any action.</summary>
@@ -59,6 +68,8 @@ public sealed record BillRow(
     string LastAction)
 {
     public BillState State { get; init; }
+
+    public BillProgress Progress { get; init; } = BillProgress.Unknown;
 }
 
 /// <summary>A page of bills, and how many there are on all pages.</summary>
@@ -138,17 +149,17 @@ public sealed class BillQueries(IHubDatabase database)
             BillOrder.Author => "author_words, bill",
             _ => "last_date desc, bill",
         };
-        var offset = (int)Math.Min((long)(Math.Max(search.Page, 1) - 1) * PageSize, int.MaxValue);
+        var offset = (int)Math.Min((long)(Math.Max(search.Page, 1) - 1) * search.PageSize, int.MaxValue);
         if (matches is not null && search.Order == BillOrder.Best)
         {
             var left = await database.Read(connection => connection.QueryAsync<string>(
                 new CommandDefinition($"select bill from bills {where}", parameters, cancellationToken: cancel)), cancel);
             var best = matches.Bills.Intersect(left.Select(bill => new BillId(bill))).ToList();
-            var page = await Named([.. best.Skip(offset).Take(PageSize)], cancel);
+            var page = await Named([.. best.Skip(offset).Take(search.PageSize)], cancel);
             return new([.. page.OrderBy(row => best.IndexOf(row.Id))], best.Count) { Matches = matches };
         }
 
-        parameters.Add("limit", PageSize);
+        parameters.Add("limit", search.PageSize);
         parameters.Add("offset", offset);
         return await database.Read(async connection =>
         {
@@ -338,6 +349,10 @@ public sealed class BillQueries(IHubDatabase database)
             conditions.Add("bill in (select bill from positions_list where position is not null)");
         if (search.Tier is { } tier)
             Narrow("bill in (select bill from positions_list where tier = @tier)", "tier", tier);
+        if (search.IsPriority)
+            Narrow("bill in (select bill from positions_list where tier <= @lowest)", "lowest", (int)Positions.Tier.Priority);
+        if (search.Among is { } listed)
+            Narrow(Dialect.Among(database.IsPostgres, "bill", "@listed"), "listed", listed.Select(bill => bill.Value).ToArray());
         if (matches is not null)
             Narrow(Dialect.Among(database.IsPostgres, "bill", "@matches"), "matches", matches.Bills.Select(bill => bill.Value).ToArray());
 
@@ -346,7 +361,8 @@ public sealed class BillQueries(IHubDatabase database)
 
     private const string Select = $"""
         select bill as Bill, years as Years, session as Session, measure as Measure, number as Number, subject as Subject, authors as Authors,
-            {Whereabouts} as Whereabouts, status as Status, state as State, last_date as LastDate, last_action as LastAction
+            {Whereabouts} as Whereabouts, status as Status, state as State, last_date as LastDate, last_action as LastAction,
+            progress as Progress
         from bills
         """;
 
@@ -364,12 +380,17 @@ public sealed class BillQueries(IHubDatabase database)
         public BillState State { get; init; }
         public string LastDate { get; init; } = "";
         public string LastAction { get; init; } = "";
+        public string? Progress { get; init; }
 
         public BillRow ToBillRow() => new(new BillId(Bill), new BillNumber(Years, Session, Measure, Number).ToString(), Subject, Authors, Whereabouts, Status,
             DateOnly.TryParseExact(LastDate, "o", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date) ? date : null,
             LastAction)
         {
             State = State,
+            Progress = (Progress is null ? BillProgress.Unknown : JsonSerializer.Deserialize<BillProgress>(Progress, Kinds.Json)!) with
+            {
+                Status = new(State, Whereabouts),
+            },
         };
     }
 }

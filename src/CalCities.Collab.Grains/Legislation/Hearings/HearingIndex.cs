@@ -28,7 +28,7 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
 
     public string Name => "hearings";
 
-    public int Version => 11;
+    public int Version => 12;
 
     public IReadOnlyList<string> Tables => ["hearings_list", "hearing_bills", "hearing_reports", "hearing_minded", "letter_rules"];
 
@@ -49,11 +49,13 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
     private static void SaveOutcome(string hearing, BillHeard heard, IndexBatch batch)
     {
         var outcome = heard.Settled() is { } one ? JsonSerializer.Serialize(one with { Roll = null, Votes = [] }, Kinds.Json) : null;
+        var (standing, finished) = ((int)heard.Standing, heard.IsFinished() ? 1 : 0);
         batch.Run(
             """
-            insert into hearing_bills (hearing, bill, number, standing, listed, outcome) values (@hearing, @bill, @number, 0, 0, @outcome)
-            on conflict (hearing, bill) do update set outcome = excluded.outcome, standing = @standing
-            """, new { hearing, bill = heard.Bill.Value, number = heard.Number, outcome, standing = (int)heard.Standing });
+            insert into hearing_bills (hearing, bill, number, standing, listed, outcome, finished)
+            values (@hearing, @bill, @number, 0, 0, @outcome, @finished)
+            on conflict (hearing, bill) do update set outcome = excluded.outcome, finished = excluded.finished, standing = @standing
+            """, new { hearing, bill = heard.Bill.Value, number = heard.Number, outcome, standing, finished });
         batch.Touch(AnyHearing);
         batch.Touch($"bill/{heard.Bill}");
     }
@@ -163,11 +165,11 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
                         });
                 break;
             case HearingEvent.Reported e:
-                AddReport(e.Entry, e.Bill, e.Moment);
+                AddReport(e.Entry, e.Bill);
                 break;
             case HearingEvent.ResultsReported e:
                 foreach (var result in e.Results)
-                    AddReport(result.Entry, result.Bill, result.Moment);
+                    AddReport(result.Entry, result.Bill);
                 break;
             case HearingEvent.Struck e:
                 batch.Run("delete from hearing_reports where hearing = @id and entry = @entry", new { id, entry = e.Entry });
@@ -179,9 +181,9 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
         batch.Touch(AnyHearing);
         batch.TouchFound("select 'bill/' || bill from hearing_bills where hearing = @key", id);
 
-        void AddReport(int entry, BillId bill, Moment moment) => batch.Run(
-            "insert into hearing_reports (hearing, entry, bill, at, is_result) values (@id, @entry, @bill, @at, @isResult)",
-            new { id, entry, bill = bill.Value, at, isResult = BillHeard.Ends(moment.Kind) ? 1 : 0 });
+        void AddReport(int entry, BillId bill) => batch.Run(
+            "insert into hearing_reports (hearing, entry, bill, at) values (@id, @entry, @bill, @at)",
+            new { id, entry, bill = bill.Value, at });
     }
 
     public static string Day(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

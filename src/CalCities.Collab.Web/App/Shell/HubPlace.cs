@@ -23,7 +23,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
     [
         new(PlaceKind.Main, "Today", "/", "What is live, to do and new") { Icon = "today", IsTab = true },
         new(PlaceKind.Main, "Discussions", "/threads", "Unread, in my groups, and all") { Icon = "thread", IsTab = true },
-        new(PlaceKind.Main, "Bills", "/bills", "Find a bill and the league’s position") { Icon = "bill", IsTab = true },
+        new(PlaceKind.Main, "Bills", "/bills", "My bills, lists, saved searches and positions") { Icon = "bill", IsTab = true },
         new(PlaceKind.Main, "Hearings", "/hearings", "Live and upcoming in the Legislature") { Icon = "gavel" },
         new(PlaceKind.Main, "Meetings", "/meetings", "Calendar, agendas and minutes") { Icon = "calendar", IsTab = true },
         new(PlaceKind.Main, "Advocacy", "/letters", "Your city’s letters, calls and legislators") { Icon = "send" },
@@ -50,7 +50,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Account, "Your account", "/me", "Profile, contact details, passkeys and sessions"),
         new(PlaceKind.Account, "My posts", "/me/posts", "What you wrote in discussions"),
         new(PlaceKind.Account, "Your votes", "/me/votes", "How you voted in meetings"),
-        new(PlaceKind.Account, "My bills", "/bills/desk", "Bills that you follow, and your lists"),
         new(PlaceKind.Account, "Letterhead", "/letterhead", "The picture and return address on letters")
         {
             IsFor = standing => Letters.LetterRights.SenderOf(standing) is not null,
@@ -58,7 +57,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Account, "Email settings", "/me/notices", "Which emails you get, and your assistant"),
         new(PlaceKind.Account, "Notifications on your devices", "/me/devices", "Push alerts on your phone"),
         new(PlaceKind.Account, "Calendar and feeds", "/me/feeds", "Subscribe in Outlook, Google or Apple Calendar"),
-        new(PlaceKind.Account, "Saved searches", "/search/saved", "Hear of new bills on a topic"),
         new(PlaceKind.Account, "Your applications", "/apply", "Apply for a seat on a committee"),
         new(PlaceKind.Account, "Appointments you make", "/appointments", "Fill seats on committees")
         {
@@ -94,9 +92,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
 
     /// <summary>Who is offered it. Who may open it is a row of the rights table.</summary>
     public Func<Standing, bool>? IsFor { get; init; }
-
-    /// <summary>A live page's router would take the desk for a bill, so the browser has to load it.</summary>
-    public string? Target => Path == "/bills/desk" ? "_top" : null;
 
     public static IEnumerable<HubPlace> For(Standing? standing) =>
         All.Where(place => place.IsFor is null || (standing is not null && place.IsFor(standing)));

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Desks;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
@@ -11,12 +10,9 @@ using CalCities.Collab.Spreadsheets;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>A bill on the desk. Known is null while it loads, and Entry for a bill that is followed and not on a list.</summary>
-internal sealed record TrackedBill(BillId Id, BillRow? Known, HearingRow? Next, PositionView? League, ListEntry? Entry)
+internal sealed record TrackedBill(BillId Id, BillRow? Known, BillOutlook Outlook, PositionView? League, ListEntry? Entry)
 {
     public BillNumber Number { get; } = Id.Number!;
-    /// <summary>The first hearing that still takes letters, which need not be the next one.</summary>
-    public HearingRow? TakesLetters { get; init; }
-
     public string? Owner { get; init; }
     public bool IsFollowed { get; init; }
 
@@ -27,7 +23,7 @@ internal sealed record TrackedBill(BillId Id, BillRow? Known, HearingRow? Next, 
         (-int.Parse(Number.Years, CultureInfo.InvariantCulture), Number.Measure, Number.Session, Number.Number);
 }
 
-/// <summary>The columns of My bills, by the keys that the page's address names them with.</summary>
+/// <summary>The columns of the table of bills, by the keys that the page's address names them with.</summary>
 internal static class BillColumns
 {
     /// <summary>Two or three lines of a cell.</summary>
@@ -45,20 +41,8 @@ internal static class BillColumns
         ("subject", new("Subject", row => row.Known?.Subject) { Wraps = true }),
         ("authors", new("Authors", row => row.Known?.Authors)),
         ("status", new("Status", Status) { Wraps = true }),
-        ("hearing", new("Next hearing", row => row.Next is { } next ? $"{California.Date(next.Hearing.Day)}, {next.Committee}" : null)
-        {
-            SortBy = row => row.Next?.Hearing.Day ?? DateOnly.MaxValue,
-            Date = row => SheetCell.OfDay(row.Next?.Hearing.Day),
-            BesideDate = ("Hearing committee", row => row.Next?.Committee),
-            Wraps = true,
-        }),
-        ("letter", new("Letter due", LetterDue)
-        {
-            SortBy = row => row.TakesLetters?.LettersDue ?? DateTimeOffset.MaxValue,
-            Date = row => SheetCell.OfTime(row.TakesLetters?.LettersDue),
-            BesideDate = ("About the deadline", row => row.TakesLetters is { } due ? due.IsDueKnown ? null : "Estimated" : LetterDue(row)),
-            Wraps = true,
-        }),
+        ("hearing", OutlookColumns.Hearing<TrackedBill>(row => row.Outlook)),
+        ("letter", OutlookColumns.Letters<TrackedBill>(row => row.Outlook)),
         ("league", new("League’s position", LeaguePosition)),
         ("change", new("Last change", row => row.Known?.LastDate is { } day ? California.Date(day) : null)
         {
@@ -98,14 +82,7 @@ internal static class BillColumns
     /// <summary>A session's end says nothing of how far a bill got.</summary>
     private static string? Status(TrackedBill row) => row.Known is { Whereabouts: SessionEnd.Label, LastAction.Length: > 0 } known
         ? $"{known.Whereabouts}. Last step: {Start(known.LastAction)}"
-        : row.Known?.Whereabouts;
-
-    private static string? LetterDue(TrackedBill row)
-    {
-        if (row.TakesLetters is { } hearing)
-            return California.DateAndTime(hearing.LettersDue) + (hearing.IsDueKnown ? "" : " (estimated)");
-        return row.Next is { Hearing.IsFloor: false } ? "Deadline passed" : null;
-    }
+        : row.Outlook.Status.Words;
 
     private static string? LeaguePosition(TrackedBill row)
     {

@@ -29,6 +29,11 @@ internal sealed record BillMention(int Line, string Written, int Number, Spelled
 
     public string Owner { get; init; } = "";
 
+    /// <summary>Its row's author, or the words in parentheses after its number.</summary>
+    public string Author { get; init; } = "";
+
+    public string Title { get; init; } = "";
+
     public bool CanMean(BillNumber bill) =>
         bill.Number == Number
         && (Year is not { } year || bill.Years.StartsWith(year.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal))
@@ -54,6 +59,9 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     private const string WithoutHeadings = "The file has no headings, so only bill numbers are read. Add some to import notes too.",
         WithoutBills = "No column is matched as the bill, so only bill numbers are read. Match the columns to import tags and notes too.";
 
+    private static readonly string[] AuthorHeadings = ["author", "authors", "billauthor", "primaryauthor", "leadauthor"];
+    private static readonly string[] TitleHeadings = ["title", "billtitle", "subject", "billsubject"];
+
     private static readonly RosterQuestion Hidden = new("hidden", "The workbook hides these rows. Should they be read?",
         [new("skip", "Skip hidden rows"), new(Take, "Read them too")]);
 
@@ -64,6 +72,8 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     public ListTable? Table { get; private set; }
 
     public ImmutableArray<BillMention> InFile(byte[] file) => Limited(ListReader.SheetsOf(file, Columns, findings).SelectMany(InSheet));
+
+    public ImmutableArray<BillMention> In(RosterSheet sheet) => Limited(InSheet(sheet));
 
     /// <summary>Rows that were copied from a spreadsheet with their headings are read as that table.</summary>
     public ImmutableArray<BillMention> InText(string text)
@@ -131,8 +141,11 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             mentions.Add(alone);
         if (mentions.Count == 0)
             Skip(row.Line, row.Cells);
+        var (author, title) = mentions.Count == 1 ? (Unmatched(row, AuthorHeadings), Unmatched(row, TitleHeadings)) : ("", "");
         return mentions.ConvertAll(mention => mention with
         {
+            Author = author == "" ? mention.Author : author,
+            Title = title,
             Year = mention.Year ?? YearOf(Cell("session")),
             Elsewhere = TypedName.Words(legislature) is [] or ["california" or "ca" or "calif" or "state", ..] ? "" : legislature,
             IsFederal = isFederal,
@@ -142,6 +155,12 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             Owner = PlainText.Line(Cell("owner")),
         });
     }
+
+    /// <summary>The cell under one of these headings, in a column that isn't imported.</summary>
+    private string Unmatched(SheetRow row, string[] headings) => PlainText.Line(row.Cells
+        .Where((cell, column) => Table!.Kinds.ElementAtOrDefault(column) == "" && !RosterWords.IsNothing(cell.Trim())
+            && headings.Contains(TypedName.Key(Table.Sheet.Headings[column]), StringComparer.Ordinal))
+        .FirstOrDefault());
 
     private List<BillMention> InLine(int line, string[] typed)
     {
@@ -162,7 +181,8 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
         List<BillMention> mentions = [];
         foreach (var bill in MeasureSpelling.In(text))
         {
-            mentions.Add(new(line, bill.ToString(), bill.Number, bill));
+            var author = AuthorAfter().Match(text, bill.Start + bill.Length).Groups["name"].Value;
+            mentions.Add(new(line, bill.ToString(), bill.Number, bill) { Author = author });
             var continued = Continued().Matches(text, bill.Start + bill.Length);
             mentions.AddRange(continued.Select(more => Alone(line, more.Groups["number"].Value)! with { LikelyMeasure = bill.Measure }));
         }
@@ -206,6 +226,9 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     [GeneratedRegex(@"\G( ?\([^()]*\))?( ?([,;&/]|and|or)){1,2} ?(?<number>[0-9]{1,5})(?![\p{L}\p{N}]|[.:/-][0-9])",
         RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Continued();
+
+    [GeneratedRegex(@"\G ?\((?<name>\p{Lu}[^()0-9]{1,40})\)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex AuthorAfter();
 
     [GeneratedRegex("(?<![0-9])[0-9]{9}[A-Z]{2,4}[0-9]{1,5}(?![0-9])", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex OfficialId();

@@ -17,7 +17,9 @@ public sealed partial class BillTable
     private Watch<BillListView>? list;
     private Watch<FollowingView>? following;
     private IndexWatch<ImmutableDictionary<BillId, BillRow>>? known;
-    private IndexWatch<HearingList>? hearings;
+    private IndexWatch<ILookup<BillId, HearingRow>>? hearings;
+    private Watch<LegislativeCalendar>? calendar;
+    private FoundBills? matching;
     private Dictionary<BillId, Watch<PositionView>> positions = [];
     private ImmutableDictionary<MemberId, MemberRow> owners = ImmutableDictionary<MemberId, MemberRow>.Empty;
     private ImmutableArray<(MemberId Member, string Name)> people = [];
@@ -32,6 +34,9 @@ public sealed partial class BillTable
     {
         following = await Watch(FollowingId.Of(Me));
         list = List is { } id ? await Watch(id) : null;
+        calendar = await Watch(CalendarId.Legislature);
+        if (List is null && !IsFollowing)
+            matching ??= await View.FindAll(Bills, Me, Gone);
         if (followedFor is null && list?.View is { } first)
             ResumeEdit(first);
         var (bills, view) = (Tracked(), list?.View);
@@ -40,7 +45,7 @@ public sealed partial class BillTable
         var (name, today) = ($"desk {string.Join(' ', bills)}", California.Day(Clock.GetUtcNow()));
         known = await WatchIndex(BillQueries.Topic, name,
             async cancel => (await Bills.Named(bills, cancel)).ToImmutableDictionary(row => row.Id), (_, all) => all);
-        hearings = await WatchIndex(HearingQueries.TopicOfAll, name, cancel => Hearings.Coming(bills, today, cancel), (_, all) => all);
+        hearings = await WatchIndex(HearingQueries.TopicOfAll, name, cancel => Hearings.ForOutlook(bills, today, cancel), (_, all) => all);
         Dictionary<BillId, Watch<PositionView>> watched = [];
         foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(bills))
             watched[bill] = await Watch(PositionId.Of(bill));
@@ -59,12 +64,15 @@ public sealed partial class BillTable
     private string WhatIsShown() =>
         $"{list?.View?.Head?.Sharing.Key} {string.Join(' ', Tracked())} {string.Join(' ', OwnersIn(list?.View))}";
 
-    private ImmutableArray<BillId> Tracked() => List is not null
-        ? [.. (list?.View?.Entries ?? []).Select(entry => entry.Bill)]
-        : [.. from followed in following?.View?.Followed.Subjects ?? []
-              let subject = new SubjectId(followed)
-              where subject.Type == SubjectId.Bill
-              select new BillId(subject.Key)];
+    private ImmutableArray<BillId> Tracked()
+    {
+        if (List is not null)
+            return [.. (list?.View?.Entries ?? []).Select(entry => entry.Bill)];
+        if (!IsFollowing)
+            return matching is { Total: <= BillsView.MaxBills } ? [.. matching.Rows.Select(row => row.Id)] : [];
+        var subjects = (following?.View?.Followed.Subjects ?? []).Select(followed => new SubjectId(followed));
+        return [.. subjects.Where(subject => subject.Type == SubjectId.Bill).Select(subject => new BillId(subject.Key))];
+    }
 
     private bool IsEarlier(TrackedBill row) =>
         row.Known?.State != BillState.UnderWay && string.CompareOrdinal(row.Id.Number?.Years, latestSession) < 0;
@@ -93,20 +101,16 @@ public sealed partial class BillTable
         if (known?.Result is not { } bills)
             return null;
         var entries = (list?.View?.Entries ?? []).ToDictionary(entry => entry.Bill);
-        var coming = (from hearing in hearings?.Result?.Rows ?? []
-                      where !hearing.IsCancelled
-                      from bill in hearing.Bills
-                      where bill is { Standing: HearingStanding.Set, Outcome: null }
-                      select (bill.Bill, Hearing: hearing)).ToLookup(one => one.Bill, one => one.Hearing);
+        var (now, dates) = (Clock.GetUtcNow(), calendar?.View ?? LegislativeCalendar.Empty);
         return [.. Tracked().Select(RowOf).OrderBy(row => row.Order)];
 
         TrackedBill RowOf(BillId id)
         {
-            var entry = entries.GetValueOrDefault(id);
-            return new(id, bills.GetValueOrDefault(id), coming[id].FirstOrDefault(), positions.GetValueOrDefault(id)?.View, entry)
+            var (entry, row) = (entries.GetValueOrDefault(id), bills.GetValueOrDefault(id));
+            var outlook = BillOutlook.Of(row?.Progress ?? BillProgress.Unknown, hearings?.Result?[id] ?? [], dates, now);
+            return new(id, row, outlook, positions.GetValueOrDefault(id)?.View, entry)
             {
                 Owner = entry?.Owner is { } owner ? owners.GetValueOrDefault(owner)?.DisplayName : null,
-                TakesLetters = coming[id].FirstOrDefault(one => !one.Hearing.IsFloor && one.LettersDue > Clock.GetUtcNow()),
                 IsFollowed = IsFollowed(id),
             };
         }

@@ -26,9 +26,7 @@ public sealed partial class BillTable
     private Func<Task>? undo;
     private bool isUndoNew, showsEarlier;
 
-    /// <summary>Null for the bills that the member follows.</summary>
-    [Parameter, EditorRequired] public required BillListId? List { get; set; }
-
+    [Parameter, EditorRequired] public required BillsView View { get; set; }
     [Parameter, EditorRequired] public required Viewer Viewer { get; set; }
 
     /// <summary>All lists that the member has.</summary>
@@ -38,6 +36,10 @@ public sealed partial class BillTable
 
     /// <summary>The bill and the note's revision that were being edited before a reload: "202520260AB831.2".</summary>
     [Parameter] public string? StartEdit { get; set; }
+
+    private BillListId? List => View.List;
+
+    private bool IsFollowing => View == BillsView.Following;
 
     private bool IsCounted => list?.View?.Head is { } head && BillListRights.IsCounted(Viewer.Standing, head.Sharing);
 

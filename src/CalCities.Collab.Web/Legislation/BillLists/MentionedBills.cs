@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.BillLists;
@@ -23,7 +24,7 @@ internal sealed class MentionedBills
         var session = SessionQuestion(all);
         foreach (var (mention, meant) in all)
         {
-            if (InSession(mention, meant, session) is { } left && Choose(mention, left) is { } bill)
+            if (InSession(mention, meant, session) is { } left && Choose(mention, left) is { } bill && IsMeant(mention, bill))
                 found.Add((mention, bill));
         }
 
@@ -119,6 +120,29 @@ internal sealed class MentionedBills
         var answer = Ask(new($"bill {mention.Written}{session}", text, [.. options, new(RosterFindings.Out, "Leave it out")]), mention);
         return Array.Find(meant, bill => bill.Id.Value == answer);
     }
+
+    /// <summary>Numbers start over in each session, so last session's row can carry the number of another bill.</summary>
+    private bool IsMeant(BillMention mention, BillOutline bill)
+    {
+        if (!SeemsAnother(mention, bill))
+            return true;
+        var said = BillColumns.Start(string.Join(", ", new[] { mention.Author, mention.Title }.Where(part => part != "")));
+        var text = $"You have {mention.Written} as “{said}”. The hub has {BillsToAdd.Describe(bill).TrimEnd('.')}. Is it the same bill?";
+        ImmutableArray<RosterOption> options = [new(RosterFindings.Out, "No, leave it out"), new("yes", "Yes")];
+        return Ask(new($"same {bill.Id} {said}", text, options), mention) is not null;
+    }
+
+    /// <summary>The right author settles it, since people word titles their own way.</summary>
+    private static bool SeemsAnother(BillMention mention, BillOutline bill)
+    {
+        if (mention.Author != "" && bill.Authors != "")
+            return !ShareAWord(mention.Author, $"{bill.Authors} {bill.Subject}", shortest: 2);
+        return mention.Title != "" && bill.Subject != "" && !ShareAWord(mention.Title, bill.Subject, shortest: 4);
+    }
+
+    private static bool ShareAWord(string one, string other, int shortest) => SearchText.Of(one).Split(' ')
+        .Where(word => word.Length >= shortest && word is not ("and" or "on" or "of" or "the" or "california" or "state" or "local"))
+        .Intersect(SearchText.Of(other).Split(' '), StringComparer.Ordinal).Any();
 
     /// <summary>Null, and counted, if the question is open or its answer leaves the mention out.</summary>
     private string? Ask(RosterQuestion question, BillMention mention)

@@ -1,5 +1,4 @@
 using CalCities.Collab.Contributions;
-using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Bills;
@@ -9,10 +8,7 @@ public static class BillSlots
 {
     public sealed record DiscussionTab(BillNumber Number) : ISlot;
 
-    /// <summary>Below the league's positions.</summary>
-    public sealed record PositionsTab(BillId Bill) : ISlot;
-
-    public sealed record AdvocacyTab(BillView Bill, Standing? Standing) : ISlot;
+    public sealed record BelowPositions(BillId Bill) : ISlot;
 
     /// <summary>Inside the overview's card for letters.</summary>
     public sealed record LetterCard(BillView Bill) : ISlot;

@@ -14,13 +14,26 @@ namespace CalCities.Collab.Changes;
 /// <summary>Reads what changed in a period for the bills of a list.</summary>
 internal static class CouncilReport
 {
-    public const string NoSuchList = "This list does not exist or is not shared with you. Choose one of your lists in My bills.";
+    public const string NoSuchList = "This list does not exist or is not shared with you. Choose one of your lists under Bills.";
 
-    /// <summary>Null if there is no such list that this viewer may read.</summary>
-    public static async Task<BillListView?> ListOf(BillListId id, Viewer? viewer, LiveTopics topics, CancellationToken cancel) =>
-        (await topics.Read(id, viewer, cancel)).View is { Head.IsDeleted: false } list
-            ? list
-            : null;
+    /// <summary>The bills to report on, or why there can be no report. Any other view counts as a private list.</summary>
+    public static async Task<(BillListView? List, string? Problem)> BillsOf(BillsView? view, Viewer? viewer, HttpContext http)
+    {
+        var (services, cancel) = (http.RequestServices, http.RequestAborted);
+        if (view is null || viewer is null)
+            return (null, NoSuchList);
+        if (view.List is { } id)
+        {
+            var list = (await services.GetRequiredService<LiveTopics>().Read(id, viewer, cancel)).View;
+            return list is { Head.IsDeleted: false } ? (list, null) : (null, NoSuchList);
+        }
+
+        var found = await view.FindAll(services.GetRequiredService<BillQueries>(), viewer.Member, cancel);
+        if (found.Total > BillsView.MaxBills)
+            return (null, BillsView.TooMany(found.Total));
+        var head = new BillListHead(default, view.Title, viewer.Member, Sharing.Private, IsDeleted: false);
+        return (new(head, [.. found.Rows.Select(row => ListEntry.Of(row.Id))], [], 0), null);
+    }
 
     public static async Task<ReportPaper> Of(BillListView list, ReportRequest asked, Viewer viewer, DateOnly today, HttpContext http)
     {
@@ -34,18 +47,21 @@ internal static class CouncilReport
         var topics = services.GetRequiredService<LiveTopics>();
         var calendar = (await topics.Read(CalendarId.Legislature, viewer, cancel)).View ?? LegislativeCalendar.Empty;
 
+        var (hearings, now) = (services.GetRequiredService<HearingQueries>(), services.GetRequiredService<TimeProvider>().GetUtcNow());
+        BillId[] ids = [.. list.Entries.Select(entry => entry.Bill)];
+        var heard = await hearings.ForOutlook(ids, today, cancel);
+
         List<ReportedBill> bills = [];
-        foreach (var watched in await WatchedBill.Read([.. list.Entries.Select(entry => entry.Bill)], viewer, today,
-            topics, services.GetRequiredService<HearingQueries>(), cancel))
+        foreach (var watched in await WatchedBill.Read(ids, viewer, today, topics, hearings, cancel))
         {
+            var outlook = BillOutlook.Of(watched.Bill, heard[watched.Id], calendar, now);
             var within = watched.Changes(today).RemoveAll(news => news.Day < asked.From || news.Day > asked.To);
             List<ReportedChange> changes = [];
             foreach (var news in BillChanges.WithoutRoutine(within))
                 changes.Add(await Told(news, watched.Bill, desk, cancel));
-            bills.Add(new(watched, list.Find(watched.Id)!, await SummaryOf(watched, files, cancel), [.. changes])
+            bills.Add(new(watched, outlook, list.Find(watched.Id)!, await SummaryOf(watched, files, cancel), [.. changes])
             {
                 Stated = stated.GetValueOrDefault(watched.Id) is { } said && said.HoldsOn(watched.Bill.Prints) ? said : null,
-                Calendar = calendar,
             });
         }
 

@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.SignIn;
 
@@ -17,13 +16,14 @@ internal static class ReportFiles
 
         void Map(string ending, string type, Func<Paper, PaperPress, byte[]> write) => app.MapGet(
             ReportRequest.Path + ending,
-            async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock) =>
+            async (HttpContext http, PaperPress press, TimeProvider clock) =>
             {
                 var today = California.Day(clock.GetUtcNow());
                 var asked = ReportRequest.Of(http.Request.Query, today);
-                if (await http.Viewer() is not { } viewer
-                    || await CouncilReport.ListOf(asked.List, viewer, topics, http.RequestAborted) is not { } list)
-                    return Results.Text(CouncilReport.NoSuchList, statusCode: StatusCodes.Status404NotFound);
+                var viewer = await http.Viewer();
+                var (list, problem) = await CouncilReport.BillsOf(asked.View, viewer, http);
+                if (list is null || viewer is null)
+                    return Results.Text(problem, statusCode: StatusCodes.Status404NotFound);
                 if (asked.Wrong is { } wrong)
                     return Results.Text(wrong, statusCode: StatusCodes.Status400BadRequest);
                 var bytes = write((await CouncilReport.Of(list, asked, viewer, today, http)).Fitted(press.Fonts), press);

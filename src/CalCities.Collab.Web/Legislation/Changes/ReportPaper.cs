@@ -41,7 +41,7 @@ internal sealed class ReportPaper(BillListHead list, string? city, ReportRequest
     private Paper Write(Room room, bool hasNotes)
     {
         var changed = bills.Where(one => !one.Changes.IsEmpty).OrderBy(one => one.Changes.Min(told => BillChanges.Rank(told.News.Kind)));
-        var others = bills.Where(one => one.Changes.IsEmpty && (one.Summary != "" || one.Hearing(today) is not null));
+        var others = bills.Where(one => one.Changes.IsEmpty && (one.Summary != "" || one.Hearing() is not null));
         var count = bills.IsEmpty ? "The list has no bills yet."
             : string.Create(CultureInfo.InvariantCulture, $"{changed.Count()} of {Plural.Of(bills.Length, "bill")} changed.");
         PaperPart[] parts =
@@ -77,7 +77,7 @@ internal sealed class ReportPaper(BillListHead list, string? city, ReportRequest
         var changes = one.Changes.Where(shown.Contains).Select(told => Labeled($"{DayOf(told.News.Day!.Value)}:",
             room.NamesKinds ? $"{ChangeWords.Of(told.News.Kind)}." : $"{told.Words} {(room.Changes > 1 ? told.Codes : "")}".TrimEnd()));
         var more = one.Changes.Length - shown.Count;
-        var next = one.Hearing(today) ?? (room == Whole ? one.WayAhead(today) : null);
+        var next = one.Hearing() ?? (room == Whole ? one.WayAhead() : null);
         ImmutableArray<PaperRun> ahead = next is null ? [] : Labeled("Next:", next);
         if (room != Whole)
         {

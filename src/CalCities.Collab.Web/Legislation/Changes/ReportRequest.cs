@@ -4,8 +4,8 @@ using CalCities.Collab.Bills;
 
 namespace CalCities.Collab.Changes;
 
-/// <summary>What an address asks of a report: a list, a period with both its days, and whether notes are printed.</summary>
-internal sealed record ReportRequest(BillListId List, DateOnly From, DateOnly To, bool HasNotes)
+/// <summary>What an address asks of a report: a view of bills, a period with both its days, and whether notes are printed.</summary>
+internal sealed record ReportRequest(BillsView? View, DateOnly From, DateOnly To, bool HasNotes)
 {
     public const string Path = "/bills/desk/report";
 
@@ -19,7 +19,13 @@ internal sealed record ReportRequest(BillListId List, DateOnly From, DateOnly To
     public static ReportRequest Of(IQueryCollection query, DateOnly today)
     {
         var (to, from) = (Day("to", today), Day("from", LastDays(DefaultDays, today)));
-        return new(new(query["list"].ToString()), from ?? LastDays(DefaultDays, today), to ?? today, query["notes"] == "on")
+        var view = (query["list"].ToString(), query["view"].ToString()) switch
+        {
+            ([_, ..] list, _) => BillsView.Of(new BillListId(list)),
+            (_, [_, ..] other) => BillsView.Of(other),
+            _ => null,
+        };
+        return new(view, from ?? LastDays(DefaultDays, today), to ?? today, query["notes"] == "on")
         {
             Wrong = from is null || to is null ? "Enter both days as dates, such as 2026-03-31."
                 : from > to ? "The period ends before it begins. Choose a first day on or before the last day."
@@ -36,7 +42,7 @@ internal sealed record ReportRequest(BillListId List, DateOnly From, DateOnly To
 
     /// <summary>The page's address, or with an ending such as ".pdf" a file's.</summary>
     public string Address(string ending = "") =>
-        $"{Path}{ending}?list={Uri.EscapeDataString(List.Value)}&from={Iso(From)}&to={Iso(To)}{(HasNotes ? "&notes=on" : "")}";
+        $"{Path}{ending}?{View?.AsField}&from={Iso(From)}&to={Iso(To)}{(HasNotes ? "&notes=on" : "")}";
 
     /// <summary>The same report for the periods that people ask for most.</summary>
     public IEnumerable<(string Name, ReportRequest Request)> Usual(DateOnly today)

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
@@ -13,12 +12,11 @@ namespace CalCities.Collab.Changes;
 internal sealed record ReportedChange(BillNews News, string Words, string Codes);
 
 /// <summary>What the report can say of one bill. Changes are those of its period, oldest first. Summary may be empty.</summary>
-internal sealed record ReportedBill(WatchedBill Watched, ListEntry Entry, string Summary, ImmutableArray<ReportedChange> Changes)
+internal sealed record ReportedBill(
+    WatchedBill Watched, BillOutlook Outlook, ListEntry Entry, string Summary, ImmutableArray<ReportedChange> Changes)
 {
     /// <summary>What the city has recorded or written, if it still holds.</summary>
     public CityPosition? Stated { get; init; }
-
-    public LegislativeCalendar Calendar { get; init; } = LegislativeCalendar.Empty;
 
     public BillView Bill => Watched.Bill;
 
@@ -44,39 +42,28 @@ internal sealed record ReportedBill(WatchedBill Watched, ListEntry Entry, string
         }
     }
 
-    public string Status => NewerThanHistory is { Bills: [{ Outcome: { } outcome }] } heard
-        ? $"{heard.Committee}: {(outcome with { Details = "" }).WithCertainty()}"
-        : Bill.Whereabouts.Length > 0 ? Bill.Whereabouts : "Not known";
+    public string Status => Outlook.Status.Words is "" ? "Not known" : Outlook.Status.Words;
 
-    /// <summary>A hearing whose result the bill's history, and so its status, doesn't have yet.</summary>
-    private HearingRow? NewerThanHistory => Watched.Recent.LastOrDefault(row =>
-        row.Bills[0].Outcome is not null && Bill.SessionEnd is null && Bill.History.All(action => action.Date < row.Hearing.Day));
-
-    public string? Hearing(DateOnly today)
+    /// <summary>Null unless a hearing is set.</summary>
+    public string? Hearing()
     {
-        if (Watched.Hearings.FirstOrDefault(row => row.Bills[0].Standing == HearingStanding.Set) is { } set)
-        {
-            var due = California.Day(set.LettersDue);
-            var letters = due < today ? "" : $" Letters are due {California.Date(due)}{(set.IsDueKnown ? "" : " (estimated)")}.";
-            return $"Hearing in {set.Committee} on {California.Date(set.Hearing.Day)}.{letters}";
-        }
-
-        var announced = Watched.Changes(today).Where(news => news.Kind == BillNewsKind.HearingSet).Min(news => news.Hearing);
-        return announced is { } day ? $"Hearing on {California.Date(day)}." : null;
+        if (Outlook is not { Next: { } next, NextDay: { } day } || !next.IsCommittee())
+            return null;
+        var letters = Outlook.TakesLetters is { } open
+            ? $" Letters are due {California.Date(open.LettersDue)}{(open.IsDueKnown ? "" : " (estimated)")}."
+            : "";
+        return $"Hearing in {next.Name} on {California.Date(day)}.{letters}";
     }
 
     /// <summary>Null for a bill that has ended, is stopped or was just voted on, and for a measure that is not the Legislature's.</summary>
-    public string? WayAhead(DateOnly today)
+    public string? WayAhead()
     {
-        if (NewerThanHistory is not null)
+        if (Outlook is { Heard: not null } or { Status.HasEnded: true } or { Status.IsStopped: true } || Bill.Number!.Kind is not null)
             return null;
-        var steps = BillSteps.Of(Bill);
-        if (BillStatus.Of(Bill).HasEnded || Bill.Number!.Kind is not null || steps.Any(step => step.State == StepState.Stopped))
-            return null;
-        var ahead = steps.Skip(1).Where(step => step.State is StepState.Now or StepState.ToCome).Select(step => step.Name).ToList();
-        if (ahead is ["Governor"] && GovernorsClock.Of(Bill, Calendar) is { } clock && clock.By >= today)
-            return $"The Governor has {clock.Until()} to sign or veto it.";
-        var hearing = Bill.PlaceNow()?.Secondary == "Committee" ? "No hearing is set. " : "";
-        return ahead.Count == 0 ? null : $"{hearing}Still ahead: {string.Join(", ", ahead)}.";
+        if (Outlook.NextDay is not null)
+            return $"{Outlook.NextInWords}.";
+        var ahead = BillSteps.Of(Bill).Skip(1).Where(step => step.State is StepState.Now or StepState.ToCome).Select(step => step.Name);
+        var hearing = Outlook.Next?.IsCommittee() is true ? "No hearing is set. " : "";
+        return string.Join(", ", ahead) is [_, ..] steps ? $"{hearing}Still ahead: {steps}." : null;
     }
 }

@@ -27,8 +27,8 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
     public static async Task<ImmutableArray<WatchedBill>> Read(
         IReadOnlyList<BillId> ids, Viewer viewer, DateOnly today, LiveTopics topics, HearingQueries hearings, CancellationToken cancel)
     {
-        var heard = ByBill((await hearings.Coming(ids, today, cancel)).Rows.Where(row => !row.Hearing.IsFloor && !row.IsCancelled));
-        var recent = ByBill((await hearings.Of(ids, today.AddDays(-RecentDays), today, cancel)).Rows);
+        var coming = (await hearings.Coming(ids, today, cancel)).ByBill();
+        var recent = (await hearings.Of(ids, today.AddDays(-RecentDays), today, cancel)).ByBill();
         var read = new WatchedBill?[ids.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
         await Parallel.ForAsync(0, ids.Count, options, async (at, stop) =>
@@ -36,10 +36,8 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
             if ((await topics.Read(ids[at], viewer, stop)).View is not { Number: not null } bill)
                 return;
             var league = await topics.Read(PositionId.Of(ids[at]), viewer, stop);
-            read[at] = new(bill, league.View, [.. heard[ids[at]].Where(row => row.Bills[0].Outcome is null)])
-            {
-                Recent = [.. recent[ids[at]]],
-            };
+            var open = coming[ids[at]].Where(row => row is { Hearing.IsFloor: false, IsCancelled: false, Bills: [{ Outcome: null }] });
+            read[at] = new(bill, league.View, [.. open]) { Recent = [.. recent[ids[at]]] };
         });
         return [.. read.OfType<WatchedBill>()];
     }
@@ -54,9 +52,6 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
         var open = own.Where(news => news.Hearing != today || !outcomes.Keys.Any(hearing => hearing.Day == today));
         return BillChanges.With([.. open], [.. OfPosition(), .. Hearings.SelectMany(OfHearing), .. results], today);
     }
-
-    private static ILookup<BillId, HearingRow> ByBill(IEnumerable<HearingRow> rows) =>
-        rows.SelectMany(row => row.Bills, (row, bill) => row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
 
     private string BodyOf(HearingId hearing) => !hearing.IsFloor && Recent.FirstOrDefault(row => row.Hearing == hearing) is { } listed
         ? $"{listed.Committee} Committee"

@@ -21,6 +21,8 @@ public sealed record LeagueBill(BillView Bill, PositionView Said)
     /// <summary>Its session's review; empty for a reader who isn't staff.</summary>
     public BillReview Review { get; init; } = BillReview.Empty;
 
+    public required BillOutlook Outlook { get; init; }
+
     public BillNumber Number => Bill.Number!;
 
     public BillId Id => Number.Id;
@@ -28,13 +30,14 @@ public sealed record LeagueBill(BillView Bill, PositionView Said)
     public MemberId? OwnLead => Review.AssignedTo(Id);
 
     /// <summary>Nothing is left of what staff said about it, as after an import was undone.</summary>
-    internal bool IsBlank => Areas.IsEmpty && Lead is null && Said is { Tier: null, OnBallot: "" }
+    internal bool IsBlank => Areas.IsEmpty && Lead is null && Review.NoteOn(Id) == "" && Said is { Tier: null, OnBallot: "" }
         && Said.Words.All(word => word.Standing == ResolutionStanding.TakenBack);
 }
 
 /// <summary>Reads <see cref="LeagueBill"/>s as one viewer may see them.</summary>
 internal sealed class LeagueBills(
-    LiveTopics topics, PolicyAreaQueries areas, HearingQueries hearings, GroupQueries groups, MemberQueries members)
+    LiveTopics topics, PolicyAreaQueries areas, HearingQueries hearings, GroupQueries groups, MemberQueries members,
+    TimeProvider clock)
 {
     private const int AtOnce = 50;
 
@@ -49,15 +52,17 @@ internal sealed class LeagueBills(
     public async Task<List<LeagueBill>> Read(IEnumerable<BillId> ids, Viewer? viewer, CancellationToken cancel)
     {
         var known = await groups.All(withEnded: true);
+        var (now, calendar) = (clock.GetUtcNow(), (await topics.Read(CalendarId.Legislature, viewer, cancel)).View);
         List<LeagueBill> all = [];
         foreach (var session in ids.Distinct().GroupBy(id => id.Number!.Years, StringComparer.Ordinal))
         {
             var tracked = await areas.OfSession(session.Key, cancel);
             var leads = await members.Named([.. tracked.Values.Select(bill => bill.Lead).OfType<MemberId>().Distinct()], cancel);
             var review = (await topics.Read(new BillReviewId(session.Key), viewer, cancel)).View ?? BillReview.Empty;
+            var heard = await hearings.ForOutlook(session, California.Day(now), cancel);
             foreach (var some in session.Chunk(AtOnce))
             {
-                all.AddRange(from bill in (await Task.WhenAll(some.Select(id => ReadOne(id, viewer, cancel)))).OfType<LeagueBill>()
+                all.AddRange(from bill in (await Task.WhenAll(some.Select(id => ReadOne(id, heard[id])))).OfType<LeagueBill>()
                              let of = tracked.GetValueOrDefault(bill.Id, AreasOfBill.None)
                              select bill with
                              {
@@ -69,10 +74,13 @@ internal sealed class LeagueBills(
         }
 
         return all;
-    }
 
-    private async Task<LeagueBill?> ReadOne(BillId id, Viewer? viewer, CancellationToken cancel) =>
-        (await topics.Read(id, viewer, cancel)).View is { Number: not null } bill
-            ? new(bill, (await topics.Read(PositionId.Of(id), viewer, cancel)).View ?? PositionView.Nothing)
-            : null;
+        async Task<LeagueBill?> ReadOne(BillId id, IEnumerable<HearingRow> heard)
+        {
+            if ((await topics.Read(id, viewer, cancel)).View is not { Number: not null } bill)
+                return null;
+            var said = (await topics.Read(PositionId.Of(id), viewer, cancel)).View ?? PositionView.Nothing;
+            return new(bill, said) { Outlook = BillOutlook.Of(bill, heard, calendar ?? LegislativeCalendar.Empty, now) };
+        }
+    }
 }

@@ -9,6 +9,9 @@ public static class PositionSlots
 {
     public sealed record BelowNote(string Note) : ISlot;
 
+    /// <summary>In staff's form, while it recommends a position to the Board.</summary>
+    public sealed record Recommending(BillId Bill) : ISlot;
+
     /// <summary>Below the field that names a position's policy. Append adds a citation to that note.</summary>
     public sealed record FindPolicy(BillId Bill, string Note, EventCallback<string> Append) : ISlot;
 }

@@ -84,8 +84,8 @@ internal static class PositionWords
 
     public static string Of(Tier tier) => tier switch
     {
-        Tier.Hot => "Hot bill",
-        Tier.Priority => "Priority bill",
-        _ => "Bill to watch",
+        Tier.Hot => "Hot priority",
+        Tier.Priority => "Priority",
+        _ => "Low priority",
     };
 }

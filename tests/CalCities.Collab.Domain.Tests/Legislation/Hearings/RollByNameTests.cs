@@ -68,6 +68,21 @@ public sealed class RollByNameTests
     }
 
     [Fact]
+    public void Names_that_come_after_the_same_totals_stand_beside_them_and_other_names_are_refused()
+    {
+        var totals = Do(Do(Open, Mayor, Mark(1, Ballot.Aye)), Staff, Totals(MomentKind.Passed, 7, 4));
+        var marked = Do(totals, Mayor, SomeCommittee.Marks(Trees, 7, 4));
+
+        var named = Do(marked, Mayor, Roll(MomentKind.Passed, 7, 4));
+
+        var bill = named.State.Find(Trees)!;
+        Assert.Equal((12, Certainty.Reported), (bill.Outcome!.Votes.Length, bill.Outcome.Certainty));
+        Assert.Equal((0, Certainty.Confirmed), (bill.Settled()!.Votes.Length, bill.Settled()!.Certainty));
+        Assert.Equal(12, Do(named, Staff, new HearingCommand.Confirm(bill.Last!.Entry)).State.Find(Trees)!.Settled()!.Votes.Length);
+        Do(marked, Mayor, Mark(12, Ballot.Aye)).When(Roll(MomentKind.Passed, 8, 4), Mayor).ThenRefused(HearingRefusals.ResultIsIn);
+    }
+
+    [Fact]
     public void Undoing_a_result_keeps_its_votes_and_taking_back_the_roll_drops_them()
     {
         var undone = Do(SixToThree, Staff, Roll(MomentKind.Failed, 6, 3), new HearingCommand.Strike(2));

@@ -43,6 +43,18 @@ public sealed class BillReviewTests
     }
 
     [Fact]
+    public void A_note_is_staff_s_alone_and_never_overwrites_a_colleague_s()
+    {
+        var noted = Review.When(new BillReviewCommand.Note(Homes, " Author is open to it. ", ""), Staff)
+            .ThenRecorded(new BillReviewEvent.Noted(Homes, "Author is open to it."));
+
+        noted.When(new BillReviewCommand.Note(Homes, "Call her.", ""), Staff).ThenRefused(PolicyAreaRefusals.NotedMeanwhile);
+        noted.When(new BillReviewCommand.Note(Fires, new('x', 2_001), ""), Staff).ThenRefused(PolicyAreaRefusals.StaffNoteTooLong);
+        noted.When(new BillReviewCommand.Note(Fires, "Mine", ""), Member).ThenRefused(PolicyAreaRefusals.StaffReview);
+        Assert.All([Member, By.Person("admin", Duty.Admin)], other => Assert.Null(BillReviewSight.For(other.Looking(), noted.State)));
+    }
+
+    [Fact]
     public void Only_staff_review_see_the_review_or_lead_and_only_known_bills_in_policy_committees()
     {
         var track = Mark(Verdict.Tracked, Verdict.Open, Homes);

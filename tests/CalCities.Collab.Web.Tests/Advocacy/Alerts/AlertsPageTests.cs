@@ -20,7 +20,8 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
 
     private BillId Bill => OwnBill.Number.Id;
 
-    protected override void Exchange(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock);
+    protected override void Exchange(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock)
+        .AddSingleton(_ => ActivatorUtilities.CreateInstance<Inbox.MailAnswers>(Hub.Services));
 
     protected override async Task Begin()
     {
@@ -56,6 +57,8 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await page.WaitForElementAsync(".boxes input", Patience);
         await Type(page, "#ask-what", "Call your senator.");
         await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        await Type(page, "#ask-subject", "Trees need you");
+        await Shows(page, "[aria-label=Preview] b", "Trees need you");
         await Type(page, "#ask-cities", "Ojia");
         await page.WaitForAssertionAsync(() => Assert.Contains("No member city is named Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
         await Type(page, "#ask-cities", "");
@@ -128,14 +131,9 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         }));
         await SignIn(staff);
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
-        await page.WaitForElementAsync(".boxes input", Patience);
-        await Type(page, "#ask-what", "Call your senator.");
-        await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
-        await Type(page, "#ask-cities", "Ojai, davis");
-        await page.InvokeAsync(() => page.Find("form").Submit());
 
-        await Shows(page, ".refusal", AlertRefusals.Stale.Sentence);
-        Assert.Equal("Call your senator.", page.Find("#ask-what").GetAttribute("value"));
+        await Shows(page, "[aria-labelledby=ask] .stale", AlertRefusals.Stale.Sentence);
+        Assert.Empty(page.FindAll("#ask-what"));
     }
 
     [Fact]

@@ -101,8 +101,8 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
-        await Shows(ofStaff, ".item > a",
-            "Take one: 1 hearing on league positions has no reporter", "Enter dates: The Legislature’s deadlines for 2027");
+        await Shows(ofStaff, ".item > a", "Take one: 1 hearing on league positions has no reporter",
+            "Enter dates: The Legislature’s deadlines for 2027", "Open: The bills of 2027–28");
         await SignIn(davis);
         foreach (var command in new LetterCommand[]
                  {

@@ -64,7 +64,7 @@ public sealed class OnePositionTests : PagesOnAHub
     [Fact]
     public async Task The_list_warns_of_a_sent_letter_until_the_city_records_another_position_and_of_its_other_lists()
     {
-        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value));
+        var desk = Render<BillDesk>(page => page.Add(one => one.Query, $"list={List}"));
         var letter = $"AB 9001: this list says Support, but our letter of {California.Date(TestClock.Now)} to the Senate says Oppose.";
 
         await By(analyst, Davis, new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, California.Day(TestClock.Now)));

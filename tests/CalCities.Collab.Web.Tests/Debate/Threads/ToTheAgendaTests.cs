@@ -80,7 +80,7 @@ public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClas
         await CallFirstItem(OfBoard, GroupId.Board);
         await Shows(Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value)), ".agenda .brief-text",
             "Summary Ojai would water them (post #1). Stances in the discussion, which are not a vote "
-            + "Support 1, If amended 0, Oppose 0. What each side most agrees with - Support: “We would.” (post #1)");
+            + "Support 1, If amended 0, Oppose 0. A post from each side - Support: “We would.” (post #1)");
         await Act(clerk, OfBoard, new MeetingCommand.MakeMotion(vice, MotionKind.Main, new(Position.Watch, "", "")) { SecondedBy = chair });
         await Vote(OfBoard, 1);
         await Hub.ByRule("conclude-position-when-ended", PositionId.Of(Bill), "end",

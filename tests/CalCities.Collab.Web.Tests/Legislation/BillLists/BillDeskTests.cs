@@ -36,7 +36,7 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
     [Fact, OwnHub]
     public async Task An_official_who_leaves_the_city_loses_the_list_and_the_note_that_is_open()
     {
-        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value));
+        var desk = Render<BillDesk>(page => page.Add(one => one.Query, $"list={List}"));
         await Press(desk, "button[aria-label='Edit AB 9001']");
         await desk.WaitForElementAsync(".mud-dialog textarea", Patience);
 
@@ -44,7 +44,7 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
 
         await Shows(desk, "p.card", BillListRefusals.NoSuchList.Sentence);
         await desk.WaitForAssertionAsync(() => Assert.DoesNotContain("Ask Parks", desk.Markup, StringComparison.Ordinal), Patience);
-        await Shows(desk, "nav[aria-label='Your lists'] a", "Bills you follow");
+        await Shows(desk, "nav[aria-label=Views] > a", "All", "Following", "Positions", "Priority");
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
     {
         await DoOnce(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
         await Hub.CaughtUp();
-        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "session.tags"));
+        var desk = Render<BillDesk>(page => page.Add(one => one.Query, $"list={List}").Add(one => one.StartColumns, "session.tags"));
 
         await Press(desk, "[aria-labelledby='new-session'] button");
         await Shows(desk, "form[aria-label='Similar bills'] li",
@@ -71,7 +71,7 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
     {
         await DoOnce(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
         await Hub.CaughtUp();
-        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "owner"));
+        var desk = Render<BillDesk>(page => page.Add(one => one.Query, $"list={List}").Add(one => one.StartColumns, "owner"));
         await desk.WaitForAssertionAsync(() => Assert.NotEmpty(desk.FindComponent<AddBills>().Instance.Owners), Patience);
 
         await desk.InvokeAsync(() => desk.Find("#numbers").ChangeAsync($"Bill\tSession\tOwner\nAB 12\t2027–28\t{owner}"));

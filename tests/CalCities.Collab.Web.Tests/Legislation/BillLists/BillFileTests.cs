@@ -68,14 +68,14 @@ public sealed class BillFileTests
     private static IEnumerable<string> Rows(BillsToAdd plan) =>
         plan.Bills.Select(one => $"{one.Bill.Number}|{one.Position}|{ListTags.Write(one.Tags)}|{one.Note}");
 
-    /// <summary>On a hub that knows every AB, SB and HR of 2025–26.</summary>
+    /// <summary>On a hub that knows every AB, SB and HR of 2025–26 by its number.</summary>
     private static BillsToAdd Plan(byte[] file, params (string Key, string Value)[] answers)
     {
         var findings = new RosterFindings(answers.ToDictionary(StringComparer.Ordinal));
         var mentions = new BillMentions(findings).InFile(file);
         var known = from number in mentions.Select(mention => mention.Number).Distinct()
                     from measure in (string[])["AB", "SB", "HR"]
-                    select new BillOutline(new BillNumber("20252026", 0, measure, number).Id, "Water.", "Lee");
+                    select new BillOutline(new BillNumber("20252026", 0, measure, number).Id, "", "");
         return BillsToAdd.Of(mentions, known, BillListDecider.Initial, isCounted: false, findings);
     }
 }

@@ -20,9 +20,9 @@ public sealed class BillsToAddTests
 
     [Theory]
     [InlineData("AB 306, SB 79", "AB 306, SB 79")]
-    [InlineData("ab306\r\n\r\nsb-79\tA.B. 12 (Smith)", "AB 306, SB 79, AB 12")]
+    [InlineData("ab306\r\n\r\nsb-79\tA.B. 12 (Lee)", "AB 306, SB 79, AB 12")]
     [InlineData("ABX1 2", "ABX1 2")]
-    [InlineData("Hi all, before March 3, 2026 please read Senate Bill 79 (Wiener) and AB 306. Thanks!", "SB 79, AB 306")]
+    [InlineData("Hi all, before March 3, 2026 please read Senate Bill 79 (Lee) and AB 306. Thanks!", "SB 79, AB 306")]
     [InlineData("1. AB 306\n2. SB 79", "AB 306, SB 79")]
     [InlineData("SB 5 https://leginfo.example/billNavClient.xhtml?bill_id=202320240SB5", "SB 5")]
     [InlineData("Bill\tNotes\nAB 306\tUnlike SB 79", "AB 306")]
@@ -93,7 +93,8 @@ public sealed class BillsToAddTests
     {
         const string Note = "=Ask about SB 79,\n\n\"soon\" at La Cañada";
         var entry = ListEntry.Of(new("202320240SB5")) with { Tags = ["a", "b"], Note = Note, Position = Position.SupportIfAmended };
-        var (row, columns) = (new TrackedBill(entry.Bill, null, null, null, entry), BillColumns.Of([], isList: true));
+        var unknown = new BillOutlook(BillProgress.Unknown.Status, null, 0, 0);
+        var (row, columns) = (new TrackedBill(entry.Bill, null, unknown, null, entry), BillColumns.Of([], isList: true));
         SheetCell[][] cells = [[.. columns.SelectMany(one => one.ExportedTitles)], [.. columns.SelectMany(one => one.Exported(row))]];
         var csv = Spreadsheet.Csv(cells.Select(line => line.Select(cell => cell.Text)));
 

@@ -39,7 +39,7 @@ public sealed class BillDetailsTests : BunitContext
 
         Assert.Equal(
         [
-            "Introduced Feb 19, 2025 , done", "Assembly policy Feb 2, 2026 , done", "Assembly fiscal skipped",
+            "Introduced Feb 19 , done", "Assembly policy Feb 2, 2026 , done", "Assembly fiscal skipped",
             "Assembly floor Died Feb 2, 2026 , stopped here",
             "Senate policy , not reached", "Senate fiscal , not reached", "Senate floor , not reached", "Governor , not reached",
         ], page.FindAll("ol.steps li").Select(Text));
@@ -148,8 +148,13 @@ public sealed class BillDetailsTests : BunitContext
     public void The_status_names_the_deadline_that_the_bill_must_meet(int day, string sentence) => Assert.Equal(
         $"{sentence} All deadlines", Text(Status(Bill, new CalendarEntry(CalendarDate.Floor, new(2025, 3, day))).Find(".next-deadline")));
 
-    private IRenderedComponent<BillStatusCard> Status(BillView bill, params CalendarEntry[] dates) => Render<BillStatusCard>(p =>
-        p.Add(c => c.Bill, bill).Add(c => c.Today, new DateOnly(2025, 3, 11)).Add(c => c.Calendar, new([.. dates], 1)));
+    private IRenderedComponent<BillStatusCard> Status(BillView bill, params CalendarEntry[] dates)
+    {
+        var (today, calendar) = (new DateOnly(2025, 3, 11), new LegislativeCalendar([.. dates], 1));
+        return Render<BillStatusCard>(card => card.Add(one => one.Bill, bill).Add(one => one.Today, today)
+            .Add(one => one.Calendar, calendar)
+            .Add(one => one.Outlook, BillOutlook.Of(bill, [], calendar, Kernel.California.EndOf(today))));
+    }
 
     private IRenderedComponent<BillHistory> History(BillView bill) => Render<BillHistory>(p => p.Add(c => c.Bill, bill));
 

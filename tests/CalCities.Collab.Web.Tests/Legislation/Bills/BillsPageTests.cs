@@ -44,7 +44,7 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
         Assert.Equal("/bills/202520260SB9002", page.Find("ul.bills a").GetAttribute("href"));
         Assert.Equal("Search bills", Text(page.Find("label[for=q]")));
         Assert.Equal("search", page.Find("input#q").GetAttribute("type"));
-        Assert.Equal("Filter", Text(page.Find("details:not([open]) summary")));
+        Assert.Equal("Filter", Text(page.Find(".filters [aria-expanded=false]")));
     }
 
     [Fact]
@@ -54,20 +54,20 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
 
         Assert.Equal(["AB 9001"], Numbers(page));
         Assert.Equal("trees", page.Find("input#q").GetAttribute("value"));
-        Assert.Equal(["", "Assembly", "CX15", "In Committee Process", null, null, "number"],
+        Assert.Equal(["", "", "", "Assembly", "CX15", "In Committee Process", "", "number"],
             page.FindAll("select").Select(s => ((IHtmlSelectElement)s).QuerySelector("option[selected]")?.GetAttribute("value")));
     }
 
     [Theory]
-    [InlineData("followed=1", "Following")]
-    [InlineData("position=any", "Positions")]
-    [InlineData("position=Oppose", "Filter (1 chosen)")]
-    [InlineData("priority=Hot", "Hot")]
-    public async Task Bills_that_nobody_follows_or_has_judged_are_left_out_by_those_filters(string filter, string chosen)
+    [InlineData("followed=1", "Filter", "Following")]
+    [InlineData("position=any", "Filter", "Positions")]
+    [InlineData("position=Oppose", "Filter (1)", "All")]
+    [InlineData("priority=any", "Filter", "Priority")]
+    public async Task Bills_that_nobody_follows_or_has_judged_are_left_out_by_those_filters(string filter, params string[] chosen)
     {
         var page = await Open($"/bills?{filter}", "No bills");
 
-        Assert.Equal(chosen, Text(page.Find("details[open] summary, .tabs [aria-current]")));
+        Assert.Equal(chosen, page.FindAll(".filters [aria-expanded], .tabs [aria-current]").Select(Text));
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
     {
         var page = await Open("/bills?sort=number&page=1", "4 bills");
 
-        Assert.Equal("Filter (1 chosen)", Text(page.Find("details[open] summary")));
+        Assert.Equal("Filter (1)", Text(page.Find(".filters [aria-expanded]")));
         // Found and pressed in one turn of the renderer: a live update may render between two.
         await page.InvokeAsync(() =>
         {
@@ -94,7 +94,7 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
         var page = await Open("/bills?q=nonesuch", "No bills");
 
         Assert.StartsWith("No bills found. Remove a filter", Text(page.Find("p.empty")), StringComparison.Ordinal);
-        Assert.Equal("/bills", page.Find("a.btn.quiet").GetAttribute("href"));
+        Assert.Equal("/bills", page.Find(".about-view .menu a:last-child").GetAttribute("href"));
     }
 
     [Fact, OwnHub]

@@ -22,7 +22,7 @@ public sealed class ReportPaperTests
     public void Up_to_eighty_busy_bills_take_six_pages_with_a_row_and_a_summary_each(int count, bool isDense)
     {
         var head = new BillListHead(new("ours"), "Priorities", new("analyst"), Sharing.With(new CityId("davis")), IsDeleted: false);
-        var asked = new ReportRequest(head.Id, new(2025, 4, 1), new(2025, 4, 30), HasNotes: false);
+        var asked = new ReportRequest(BillsView.Of(head.Id), new(2025, 4, 1), new(2025, 4, 30), HasNotes: false);
 
         var paper = new ReportPaper(head, "City of Davis", asked, asked.To, [.. Enumerable.Range(1_001, count).Select(Busy)])
             .Fitted(PaperFonts.Shipped);
@@ -45,6 +45,6 @@ public sealed class ReportPaperTests
                       where news.Day!.Value.Month == 4
                       select new ReportedChange(news, ChangeWords.Sentence(news, bill), "");
         var entry = ListEntry.Of(bill.Number!.Id) with { Position = Position.OpposeUnlessAmended };
-        return new(new(bill, null, []), entry, Summary, [.. changes]);
+        return new(new(bill, null, []), BillOutlook.Of(bill, [], LegislativeCalendar.Empty, Kernel.By.Start), entry, Summary, [.. changes]);
     }
 }

@@ -109,7 +109,9 @@ public sealed class HearingResultTests : HearingMailHost
         using HttpClient davis = await Host.Browser(mayor), arcata = await Host.Browser(await Mayor("Arcata", MailChoices.Usual));
 
         var page = await davis.Read(Page);
-        Assert.Equal(["2–1 On call. It needs 7, and 9 members haven’t voted."], page.Says("#now p.row"));
+        Assert.Equal(["5 more ayes pass it. The league opposes it.", "2–1 On call. 9 members haven’t voted."],
+            page.Says("#now :is(.meaning, p.row)"));
+        Assert.Equal(["Aye", "Aye"], page.Says("[data-side=theirs] b"));
         Assert.Equal(["AB 9001 is on call, and your Assemblymember for District 4 hasn’t voted yet."], page.Says("#own-votes b"));
         Assert.Equal(["Your Assemblymember for District 2 voted aye on AB 9001."], (await arcata.Read(Page)).Says("#own-votes p"));
         Assert.Equal(["Call the Capitol: (916) 555-0104", "I’m calling as Mayor of Davis about AB 9001. Please vote no."],
@@ -164,7 +166,7 @@ public sealed class HearingResultTests : HearingMailHost
             return
             [
                 Changes.ChangeWords.Sentence(watched.Changes(Monday)[^1], watched.Bill),
-                new Changes.ReportedBill(watched, null!, "", []).Status,
+                BillOutlook.Of(watched.Bill, (await hearings.Of(bill)).Rows, LegislativeCalendar.Empty, Clock.GetUtcNow()).Status.Words,
                 LetterWay.Now(watched.Bill, Clock.GetUtcNow(), await hearings.Of(bill)).Words,
             ];
         }

@@ -102,7 +102,7 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
         await page.WaitForElementAsync("#tier", Patience);
         await Type(page, "#tier", "Hot");
 
-        await Shows(Head(), ".chip, .warns", "Hot bill");
+        await Shows(Head(), ".chip, .warns", "Hot priority");
         await Type(page, "#tier", "");
         await page.WaitForAssertionAsync(() => Assert.Contains("Saved.", page.Markup, StringComparison.Ordinal), Patience);
         var head = Head();

@@ -8,6 +8,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Spreadsheets;
@@ -19,6 +20,8 @@ namespace CalCities.Collab.Positions;
 public sealed class PositionImportTests(PositionImportTests.SmallLeague league) : IClassFixture<PositionImportTests.SmallLeague>
 {
     private const string Apply = "Apply these changes", ByStaff = "Staff, under existing policy", Nothing = "Nothing would change.";
+
+    private const string HubHas = "The hub has AB 8 (2025–26, Primero): Street trees: grants. Is it the same bill?";
 
     private static readonly Viewer Staff = new(new("staff"), new Standing("Lobbyist", null, Duty.Staff, []));
 
@@ -99,6 +102,7 @@ public sealed class PositionImportTests(PositionImportTests.SmallLeague league) 
     [InlineData("AB 8,Oppose,,HCED", "Line 2: Who took the positions marked “HCED”? A committee only recommends.")]
     [InlineData("AB 8,Oppose,,Staff\nAB 8,Neutral,,Staff", "Lines 2, 3: AB 8 has rows that differ. Which counts?")]
     [InlineData("AB 8 (see AB 7),Oppose,,Staff", "Line 2: A cell names more than one bill. Which is its row about?")]
+    [InlineData("AB 8 (Pacheco),Oppose,,Staff", $"Line 2: You have AB 8 as “Pacheco”. {HubHas}")]
     [InlineData("AB 8,Oppose,spring,Staff", "Line 2, column Date: “spring” is not a date. Write it like 3/15/2026.")]
     [InlineData("AB 8,Oppose,,Board", "Line 2: AB 8 of 2025–26. Enter the date on which the body decided.")]
     [InlineData("AB 8,Oppose,18/3/2025,", "Line 1: The date 18/3/2025 has the day first. Write dates month first, or as 2026-12-18.")]
@@ -108,6 +112,55 @@ public sealed class PositionImportTests(PositionImportTests.SmallLeague league) 
 
         Assert.Equal([finding], page.Says(".ask > p, [aria-label=Problems] .grow"));
         Assert.DoesNotContain(page.Says("button"), button => button == Apply || button.EndsWith("(proposed)", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Pacheco,Open meetings", $"Line 2: You have AB 8 as “Pacheco, Open meetings”. {HubHas}")]
+    [InlineData(",Open meetings", $"Line 2: You have AB 8 as “Open meetings”. {HubHas}")]
+    [InlineData("Asm. Primero (D),Canopy money")]
+    [InlineData(",Grants for trees")]
+    public async Task A_row_with_another_bill_s_author_or_title_draws_a_question(string cells, params string[] questions) => Assert.Equal(
+        questions, (await Upload($"Bill,Author,Title,Position,Taken by\nAB 8,{cells},Support,Staff")).Says(".ask > p"));
+
+    [Fact]
+    public async Task Several_sheets_are_imported_together_and_a_bill_on_two_of_them_is_named()
+    {
+        var workbook = SomeWorkbook.Of(
+        [
+            ("Housing", SomeWorkbook.Rows("Bill|Position|Taken by", "AB 9|Support|Staff")),
+            ("Water", SomeWorkbook.Rows("Position|Measure|Taken by", "Oppose|AB 10|Staff", "Watch|AB 9|Staff")),
+        ]);
+
+        var page = await Press(await Upload(workbook), "All sheets");
+        Assert.Equal(["Line 3: AB 9 is also on the sheet “Housing”. Leave one of the rows out."], page.Says("[aria-label=Problems] .grow"));
+        await Press(page, "Leave it out", Apply);
+
+        Assert.Equal(["Support", "Oppose"], (await Read(9, 10)).Select(row => row.Position));
+    }
+
+    [Fact]
+    public async Task A_staff_note_reaches_no_member_and_no_visitor()
+    {
+        const string Secret = "Swayable over lunch";
+        await league.Host.Door.Execute(Caller.InProcess(Staff.Member), new BillReviewId(Bill(11).Years), new("note"),
+            new BillReviewCommand.Note(Bill(11).Id, Secret, ""), TestContext.Current.CancellationToken);
+        await Press(await Upload("Bill,Position,Taken by\nAB 11,Oppose,Staff"), Apply);
+        using var mayor = await league.Host.Browser(await league.Host.Join("mayor", "Mayor", "Davis"));
+        using var admin = await league.Host.Browser(await league.Host.Join("admin", "Admin", null, Duty.Admin));
+        using var visitor = await league.Host.Browser(null);
+        string[] pages =
+        [
+            "/", "/admin/positions", "/positions", "/search?q=lunch", "/bills?position=any", "/bills/desk/report?view=%3Fposition%3Dany",
+            $"/bills/{Bill(11).Id}", $"/bills/{Bill(11).Id}?tab=discussion",
+        ];
+
+        Assert.Equal(Secret, (await Read(11))[0].Note);
+        foreach (var (reader, page) in new[] { mayor, admin, visitor }.SelectMany(reader => pages.Select(page => (reader, page))))
+        {
+            using var answer = await reader.GetAsync(page, TestContext.Current.CancellationToken);
+            var text = await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.DoesNotContain(Secret, text, StringComparison.Ordinal);
+        }
     }
 
     private static BillNumber Bill(int number) => SomeBills.Number with { Number = number };
@@ -147,7 +200,7 @@ public sealed class PositionImportTests(PositionImportTests.SmallLeague league) 
             Host = await WholeHost.Start();
             foreach (var one in League.Groups.Where(one => one.Group.Value is "hced" or "ps" or "board"))
                 await Host.Do(one.Group, new GroupCommand.Found(one.Name, one.Kind, one.Scope));
-            foreach (var number in Enumerable.Range(1, 8).Select(Bill))
+            foreach (var number in Enumerable.Range(1, 11).Select(Bill))
                 await Host.Do(number.Id, new BillCommand.Observe(SomeBills.Observed with { Number = number }));
             Browser = await Host.Browser(await Host.Join("staff", "Lobbyist", null, Duty.Staff));
             await CaughtUp();

@@ -16,7 +16,7 @@ internal static class ProposalRules
         if (c.From is { } from && AgainstSource(book[from], given) is { } bad)
             return bad;
         if (Cleaned(c.Words) is not { } words)
-            return ProposalRefusals.BadWording;
+            return PolicyChange.WithOwnLimit(ProposalRefusals.BadWording, c.Words);
         if (OutOfOrder(book, words, given) is { } outOfOrder)
             return outOfOrder;
         if (book.Proposals.Any(other => other.Words == words && IsShown(book, other)))
@@ -33,7 +33,7 @@ internal static class ProposalRules
         if (AgainstNewVersion(book, proposal, c.Version, by) is { } refusal)
             return refusal;
         if (Cleaned(c.Words) is not { } words)
-            return ProposalRefusals.BadWording;
+            return PolicyChange.WithOwnLimit(ProposalRefusals.BadWording, c.Words);
         if (OutOfOrder(book, words, given) is { } outOfOrder)
             return outOfOrder;
         if (words == proposal.Words)

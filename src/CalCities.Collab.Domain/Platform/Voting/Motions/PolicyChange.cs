@@ -22,6 +22,12 @@ public sealed record PolicyChange(DocumentId Book, PolicyAction Action, int Numb
 
     public const int MaxHeadingLength = 120;
 
+    /// <summary>A refusal of a motion's wording, with this limit in place of a motion's where the words are a policy.</summary>
+    internal static Refusal WithOwnLimit(Refusal refusal, MotionWords? words) => words?.Policy is null ? refusal : refusal with
+    {
+        Sentence = FormattableString.Invariant($"Choose the policy, and enter new wording of up to {MaxLength:N0} characters."),
+    };
+
     /// <summary>A policy is one paragraph. Only the items of a list keep their own lines.</summary>
     public static string CleanText(string? text) => string.Concat(
         from line in PlainText.Lines(text).Split('\n').Select(PlainText.Line)

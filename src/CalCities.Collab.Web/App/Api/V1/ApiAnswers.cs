@@ -70,7 +70,14 @@ public sealed record AgreementAnswer(string Member, string By);
 public sealed record EarlierAgreementAnswer(string Member, string By, int Revision);
 
 /// <summary>A bill in a list.</summary>
-public sealed record BillRowAnswer(string Id, string Number, string Subject, string Authors, string Whereabouts, string Status, DateOnly? LastDate, string LastAction);
+public sealed record BillRowAnswer(
+    string Id, string Number, string Subject, string Authors, string Whereabouts, string Status, DateOnly? LastDate, string LastAction,
+    OutlookAnswer Outlook);
+
+/// <summary>Where a bill is and what comes next, as the hub's pages say it. It has the latest hearing's result too.</summary>
+public sealed record OutlookAnswer(
+    string Status, [property: Description("Who decides next, such as Assembly Appropriations.")] string? Next,
+    [property: Description("The day of that hearing, or the Governor's last day.")] DateOnly? NextDate);
 
 /// <summary>A bill as the Legislature's extract tells it; version counts what the hub has been told.</summary>
 public sealed record BillAnswer(

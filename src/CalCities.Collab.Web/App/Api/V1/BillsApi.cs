@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.Globalization;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Api.V1;
@@ -18,7 +20,7 @@ internal static class BillsApi
     }
 
     private static async Task<IResult> List(
-        HttpContext http, BillQueries bills,
+        HttpContext http, BillQueries bills, HearingQueries hearings, IGrainFactory grains, TimeProvider clock,
         [Description("Numbers or words, as in /search.")] string? q,
         string? house, string? committee, string? status, string? cursor,
         [Description("A session’s years, such as 20272028. Without it, all sessions.")] string? session,
@@ -29,11 +31,15 @@ internal static class BillsApi
         var page = (int)(place ?? 1);
         var search = new BillSearch(q, house, committee, status, Page: page) { Session = session, Area = area is null ? null : new(area) };
         var found = await bills.Find(search, http.RequestAborted);
+        var (now, calendar) = (clock.GetUtcNow(), (await grains.FactOf(CalendarId.Legislature))?.Calendar ?? LegislativeCalendar.Empty);
+        var heard = await hearings.ForOutlook(found.Rows.Select(row => row.Id), California.Day(now), http.RequestAborted);
         return TypedResults.Ok(new PageAnswer<BillRowAnswer>(
             [.. found.Rows.Select(row => new BillRowAnswer(row.Id.Value, row.Number, row.Subject, row.Authors, row.Whereabouts,
-                row.OfficialStatus, row.LastDate, row.LastAction))],
+                row.OfficialStatus, row.LastDate, row.LastAction, AnswerOf(BillOutlook.Of(row.Progress, heard[row.Id], calendar, now))))],
             (long)page * BillQueries.PageSize < found.Total ? (page + 1).ToString(CultureInfo.InvariantCulture) : null));
     }
+
+    private static OutlookAnswer AnswerOf(BillOutlook outlook) => new(outlook.Status.Words, outlook.Next?.Name, outlook.NextDay);
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer(http, topics, new BillId(id),

@@ -1,7 +1,6 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Referrals;
 using Microsoft.AspNetCore.Components;
@@ -83,7 +82,7 @@ public sealed partial class AgendaActions
         if (head.Bill is not { } id || (await Topics.Read(id, viewer)).View is not { } bill)
             return AgendaForecast.Of(docket, [], null, now);
         var calendar = (await Topics.Read(CalendarId.Legislature, viewer)).View ?? LegislativeCalendar.Empty;
-        return AgendaForecast.Of(docket, (await Hearings.Of(id)).Rows, BillDeadlines.Next(bill, calendar, California.Day(now)), now);
+        return AgendaForecast.Of(docket, bill, (await Hearings.Of(id)).Rows, calendar, now);
     }
 
     private async Task DraftAgain(BriefForm open) => open.Replace(await Draft());

@@ -8,6 +8,15 @@ namespace CalCities.Collab.Threads;
 /// <summary>Which meeting a motion would reach if it were sent now, and which of its bill's dates pass before that.</summary>
 internal sealed record AgendaForecast(string Sentence, IReadOnlyList<string> Missed)
 {
+    public static AgendaForecast Of(
+        DocketView docket, BillView bill, IEnumerable<HearingRow> hearings, LegislativeCalendar calendar, DateTimeOffset now)
+    {
+        var forecast = Of(docket, BillOutlook.Coming(hearings, now), BillDeadlines.Next(bill, calendar, California.Day(now)), now);
+        if (bill.Facts?.CommentsDue is not { } due || due <= now || due >= First(docket.Agendas.Values, now))
+            return forecast;
+        return forecast with { Missed = [$"{bill.Number!.Rules.WhatIsDue} are due {California.Date(due)}."] };
+    }
+
     /// <param name="deadline">The bill's next one in the Legislature's calendar.</param>
     public static AgendaForecast Of(DocketView docket, IEnumerable<HearingRow> hearings, CalendarEntry? deadline, DateTimeOffset now)
     {

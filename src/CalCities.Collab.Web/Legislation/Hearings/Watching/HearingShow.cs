@@ -15,7 +15,11 @@ internal sealed record HearingShow(HearingId Hearing, HearingBackgrounds Backgro
     public StreamId Stream => Hearing.Stream;
 
     public static OwnVotes OwnVotesOf(HearingId id, HearingView view, HearingBackground background, DateTimeOffset now) =>
-        Own.Get(view, background, _ => new(id, view, background, WatchedHearing.Of(view, background, now).IsLive));
+        Own.Get(view, background, _ =>
+        {
+            var watched = WatchedHearing.Of(view, background, now);
+            return new(id, view, background, watched.IsLive, watched.Featured?.Heard.Bill);
+        });
 
     /// <summary>A member's vote changes only "now" and "members", which are small.</summary>
     public static IEnumerable<Part> PartsOf(
@@ -30,7 +34,8 @@ internal sealed record HearingShow(HearingId Hearing, HearingBackgrounds Backgro
             (nameof(HearingSittingPart.Source), source), (nameof(HearingSittingPart.ToConfirm), toConfirm));
         yield return Part.Of<HearingNowPart>("now", (view, background, watched.IsLive),
             (nameof(HearingNowPart.Watched), watched), (nameof(HearingNowPart.Members), background.Members));
-        yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles));
+        yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles),
+            (nameof(HearingMembersPart.AsksForAye), watched.Featured?.Position?.AsksForAye()));
         yield return Part.Of<HearingNextPart>("next", (id, watched.Next), (nameof(HearingNextPart.Next), watched.Next));
         yield return Part.Of<HearingLogPart>("log", (id, featured), (nameof(HearingLogPart.Heard), featured));
         foreach (var rows in watched.Bills.Chunk(RowsInAPart))

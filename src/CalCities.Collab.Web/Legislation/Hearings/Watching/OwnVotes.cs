@@ -11,10 +11,14 @@ namespace CalCities.Collab.Hearings;
 
 /// <param name="Call">The address of the call card, where one is offered.</param>
 /// <param name="Announcements">For screen readers, in place of the words: a line for each vote, so that only a new one is spoken.</param>
-public sealed record OwnVoteLine(string Words, string? Call, string? Announcements = null);
+public sealed record OwnVoteLine(string Words, string? Call, string? Announcements = null)
+{
+    /// <summary>It is about other bills than the one at the top of the page.</summary>
+    public bool IsOfOtherBills { get; init; }
+}
 
 /// <summary>What a hearing's page says of each city's own legislators. It is worked out once for a city.</summary>
-internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackground background, bool isLive)
+internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackground background, bool isLive, BillId? featured = null)
 {
     /// <summary>A suspense file or a floor has hundreds. Bills with a league position come first.</summary>
     private const int MaxBills = 12;
@@ -53,9 +57,13 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
                let words = $"{call.Bill.Number} is on call, and your {call.Person.TitledName} hasn’t voted yet."
                select new OwnVoteLine(words, $"/hearings/{hearing}/call/{call.Bill.Bill}"),
             .. from person in background.Legislature.Representing(city)
-               let record = Record(person)
+               let record = Record(CastBy(person).Where(IsOnFeatured))
                where record is not null || (Sits(person) && !calls.Exists(call => call.Person == person))
                select new OwnVoteLine($"Your {person.TitledName} {record ?? "sits on this committee"}.", null, Announcements(person)),
+            .. from person in background.Legislature.Representing(city)
+               let record = Record(CastBy(person).Where(vote => !IsOnFeatured(vote)))
+               where record is not null
+               select new OwnVoteLine($"Your {person.TitledName} {record}.", null, Announcements(person)) { IsOfOtherBills = true },
         ];
         return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
     }
@@ -72,9 +80,11 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.Last?.Entry)).TakeLast(MaxBills)
         select $"Your {person.TitledName} {VerbOf(vote.Bill, vote.Ballot)} on {vote.Bill.Number}.");
 
-    private string? Record(Legislator person)
+    private bool IsOnFeatured((BillHeard Bill, Ballot Ballot) vote) => vote.Bill.Bill == featured;
+
+    private static string? Record(IEnumerable<(BillHeard Bill, Ballot Ballot)> own)
     {
-        var cast = CastBy(person).ToList();
+        var cast = own.ToList();
         if (cast.Count == 0)
             return null;
         var byBallot = cast.Take(MaxBills)

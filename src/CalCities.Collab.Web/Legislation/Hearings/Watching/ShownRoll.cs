@@ -31,14 +31,30 @@ internal static class ShownRoll
                select new MemberTile(vote.Legislator, vote.Name, vote.Ballot, vote.Ballot == Ballot.NotVoting ? silent : $"{vote.Ballot}");
     }
 
-    /// <summary>"On call. It needs 7, and 3 members haven’t voted."</summary>
+    /// <summary>"One more aye passes it."; empty where the committee's size isn't known.</summary>
+    public static string Prospect(OpenRoll roll, HearingMembers? members)
+    {
+        if (members is null)
+            return "";
+        var missing = members.Needed - roll.Ayes;
+        if (missing > NotVoted(roll, members))
+            return FormattableString.Invariant($"It can’t get the {members.Needed} ayes that it needs unless a vote changes.");
+        return missing switch
+        {
+            <= 0 => "It has enough ayes to pass.",
+            1 => "One more aye passes it.",
+            _ => FormattableString.Invariant($"{missing} more ayes pass it."),
+        };
+    }
+
+    /// <summary>"On call. 3 members haven’t voted."</summary>
     public static string Explain(OpenRoll roll, HearingMembers? members)
     {
         var state = roll.IsOnCall ? "On call." : "The roll is open.";
-        if (members is null)
-            return state;
-        var left = members.All.Length - roll.Ayes - roll.Noes;
-        var rest = left > 0 ? $", and {Plural.Of(left, "member hasn’t", "members haven’t")} voted" : "";
-        return FormattableString.Invariant($"{state} It {(roll.Ayes < members.Needed ? "needs" : "has reached")} {members.Needed}{rest}.");
+        return members is not null && NotVoted(roll, members) is > 0 and var left
+            ? $"{state} {Plural.Of(left, "member hasn’t", "members haven’t")} voted."
+            : state;
     }
+
+    private static int NotVoted(OpenRoll roll, HearingMembers members) => Math.Max(0, members.All.Length - roll.Ayes - roll.Noes);
 }

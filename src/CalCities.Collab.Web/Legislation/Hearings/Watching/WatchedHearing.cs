@@ -20,6 +20,15 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
     public bool? AsksForAye() =>
         PositionDecider.Tell(View) is PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league
         && league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
+
+    /// <summary>"The league opposes it."; empty unless it asks for a vote.</summary>
+    public string InWords() => AsksForAye() switch
+    {
+        true => "The league supports it.",
+        false when View.InForce!.Words.Position == Meetings.Position.OpposeUnlessAmended => "The league opposes it unless it is amended.",
+        false => "The league opposes it.",
+        null => "",
+    };
 }
 
 /// <summary>What is known of a hearing's bills beside the hearing itself. Row is null for a hearing that no list has.</summary>
@@ -59,7 +68,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     internal static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
     {
         var isOver = view.Bills.Any(bill => bill.Last is not null || bill.IsOfficial)
-            && view.Bills.All(bill => bill.Standing != HearingStanding.Set || bill.IsDone || bill.IsOfficial);
+            && view.Bills.All(bill => bill.Standing != HearingStanding.Set || bill.IsFinished());
         var heard = view.Bills.Where(bill => bill.Standing == HearingStanding.Set).Max(bill => bill.Last?.At);
         var isLive = background.Row is { } row && (row with { Heard = heard, IsOver = isOver }).IsLive(now);
         var up = isLive ? view.UpNow : null;

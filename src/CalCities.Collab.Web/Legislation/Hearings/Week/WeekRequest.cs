@@ -7,7 +7,7 @@ internal sealed record WeekRequest(HearingScope? Scope, DateOnly Monday, DateOnl
 {
     /// <summary>What can't be read is as if it weren't asked for.</summary>
     public static WeekRequest Of(string? bills, string? week, string? day, DateOnly today) =>
-        new(HearingScope.Parse(bills), HearingWeek.MondayOf(Read(day) ?? Read(week) ?? today), Read(day));
+        new(HearingScope.Parse(bills), HearingWeek.MondayOf(Read(day) ?? Read(week) ?? NextWeekday(today)), Read(day));
 
     public string Address() => $"/hearings?{Query}";
 
@@ -17,6 +17,8 @@ internal sealed record WeekRequest(HearingScope? Scope, DateOnly Monday, DateOnl
     public WeekRequest Shifted(int weeks) => new(Scope, Monday.AddDays(7 * weeks));
 
     private string Query => (Day is { } day ? $"day={day:o}" : $"week={Monday:o}") + (Scope is null ? "" : $"&bills={Scope}");
+
+    private static DateOnly NextWeekday(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday ? day.AddDays(2) : day;
 
     private static DateOnly? Read(string? day) =>
         DateOnly.TryParseExact(day, "o", CultureInfo.InvariantCulture, DateTimeStyles.None, out var read) && read.Year is > 1988 and < 2200

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -18,6 +19,8 @@ internal sealed class PositionRow(LeagueBill bill)
 
     public string Priority => Now.Said.Tier is { } tier ? PositionWords.Of(tier) : "";
 
+    public string Note => Now.Review.NoteOn(Now.Id);
+
     public IEnumerable<string> Areas => Now.Areas.Select(area => AreaNames.Short(area.Name));
 
     /// <summary>Why staff should look at the position again; null if there is no reason.</summary>
@@ -36,7 +39,7 @@ internal sealed class PositionRow(LeagueBill bill)
 /// <summary>The columns of the Positions desk and its export, which <see cref="PositionFile"/> reads back.</summary>
 internal static class PositionColumns
 {
-    public const string Bill = "Bill", Position = "Position", Priority = "Priority", Lead = "Lead", Areas = "Areas";
+    public const string Bill = "Bill", Position = "Position", Priority = "Priority", Lead = "Lead", Areas = "Areas", Note = "Staff note";
 
     public static readonly ImmutableArray<DeskColumn<PositionRow>> All =
     [
@@ -46,6 +49,7 @@ internal static class PositionColumns
         },
         new("Session", row => row.Now.Number.SessionName()) { IsHidden = true },
         new("Subject", row => row.Now.Bill.Subject) { IsHidden = true },
+        new("Author", row => row.Now.Bill.AuthorNames) { IsHidden = true, CanGroup = true },
         new(Position, row => row.Position) { CanGroup = true, FilterBy = row => [row.Position, row.Review is null ? "" : "Needs review"] },
         new("Condition", row => row.InForce?.Words.Condition) { IsHidden = true },
         new("Taken by", row => row.InForce is { } word ? word.By?.Name ?? "Staff" : "") { IsHidden = true, CanGroup = true },
@@ -65,6 +69,9 @@ internal static class PositionColumns
         },
         new(Lead, row => row.Now.Lead?.DisplayName) { CanGroup = true, FilterBy = row => [row.Now.Lead?.DisplayName ?? ""] },
         new(Areas, row => string.Join("; ", row.Areas)) { CanGroup = true, FilterBy = row => row.Areas },
-        new("Status", row => row.Now.Bill.Whereabouts) { IsHidden = true, CanGroup = true },
+        new("Status", row => row.Now.Outlook.Status.Words) { IsHidden = true, CanGroup = true },
+        OutlookColumns.Hearing<PositionRow>(row => row.Now.Outlook),
+        OutlookColumns.Letters<PositionRow>(row => row.Now.Outlook),
+        new(Note, row => row.Note),
     ];
 }

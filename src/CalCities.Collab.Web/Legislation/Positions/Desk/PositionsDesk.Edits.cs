@@ -19,25 +19,12 @@ public sealed partial class PositionsDesk
     private static readonly Refusal NewerDecision = new("NewerDecision",
         "A newer decision stays in force. To put this one on record too, press Edit.");
 
-    /// <summary>What was chosen in a cell and isn't saved yet. Without it, the cell would jump back meanwhile.</summary>
-    private readonly List<(PositionRow Row, string Column, object? Value)> unsaved = [];
-
     private PositionDraft draft = new();
     private Task earlierEdits = Task.CompletedTask;
     private LastEdit? last;
     private string? said, refused;
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
-
-    private T InCell<T>(PositionRow row, string column, T saved) =>
-        unsaved.Where(cell => cell.Row == row && cell.Column == column).Select(cell => (T)cell.Value!).LastOrDefault(saved);
-
-    private async Task SaveCell<T>(PositionRow row, string column, T value, Func<PositionRow[], T, Task> save)
-    {
-        unsaved.Add((row, column, value));
-        await save([row], value);
-        unsaved.Remove((row, column, value));
-    }
 
     private async Task<Refusal?> SetPosition(PositionRow[] some)
     {
@@ -104,7 +91,7 @@ public sealed partial class PositionsDesk
             last = done;
     }
 
-    /// <summary>Arrow keys change a cell faster than it is saved, so each edit waits for the one before it.</summary>
+    /// <summary>A cell can change faster than it is saved, so each edit waits for the one before it.</summary>
     private Task<Refusal?> InTurn(Func<Task<Refusal?>> work)
     {
         var earlier = earlierEdits;

@@ -23,7 +23,7 @@ public sealed partial class PositionsDesk
     private ImmutableArray<GroupRow> groups = [];
     private ImmutableArray<MemberRow> staff = [];
     private string? session;
-    private PositionRow? edited;
+    private PositionRow? edited, noting;
     private PositionRow[]? positioning;
     private Choice? choosing;
 
@@ -59,6 +59,12 @@ public sealed partial class PositionsDesk
         var bills = (await League.Read(some.Select(row => row.Now.Id), me!.Viewer, Gone)).ToDictionary(bill => bill.Id);
         foreach (var row in some.Union(rows ?? []))
             row.Now = bills.GetValueOrDefault(row.Now.Id, row.Now);
+    }
+
+    private Task NoteSaved(PositionRow row)
+    {
+        (noting, said, refused, last) = (null, $"Saved the note on {row.Now.Number}.", null, null);
+        return ReadAgain([row]);
     }
 
     private Task CloseEdited()

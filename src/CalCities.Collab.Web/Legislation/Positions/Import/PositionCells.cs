@@ -70,6 +70,8 @@ internal sealed class PositionCells(ImmutableArray<GroupRow> groups, ImmutableAr
         if (!line.Gives("priority"))
             return null;
         var (cell, key) = (line["priority"], TypedName.Key(line["priority"]));
+        // As earlier exports have them.
+        key = key switch { "hotbill" => "hot", "prioritybill" => "priority", "billtowatch" => "watch", _ => key };
         var options = Enum.GetValues<Tier>().Select(tier => new RosterOption(tier.ToString(), PositionWords.Of(tier))).ToList();
         var answer = options.Find(one => TypedName.Key(one.Value) == key || TypedName.Key(one.Words) == key)?.Value
             ?? Ask("priority", cell, $"Which priority is {Quoted(cell)}?", options, null, line);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
 using CalCities.Collab.BillLists;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -20,6 +21,12 @@ internal sealed record PositionPreview(ListPreview Findings)
     public IReadOnlyList<string> Refused { get; init; } = [];
     public IReadOnlyList<string> Unknown { get; init; } = [];
 
+    /// <summary>Where several sheets are read together, each with its own questions.</summary>
+    public IReadOnlyList<(string Name, PositionPreview Preview)> Sheets { get; init; } = [];
+
+    /// <summary>Nothing is left to fix or answer.</summary>
+    public bool IsReady => Sheets.Count == 0 ? Findings.Summary is not null : Sheets.All(sheet => sheet.Preview.IsReady);
+
     public string Fingerprint() => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Rows, Kinds.Json)));
 }
 
@@ -29,9 +36,32 @@ internal sealed class PositionPreviews(
 {
     public async Task<PositionPreview> Of(byte[] file, IReadOnlyDictionary<string, string> answers, Viewer by, CancellationToken cancel)
     {
-        var (findings, mentions, table) = Read(file, answers, null);
-        if (table?.Sheet.HeadingsKey is { } key && await grains.GetGrain<IRosterColumnsGrain>(key).Recall() is { } kept)
-            (findings, mentions, table) = Read(file, answers, kept);
+        var ofFile = new RosterFindings(answers);
+        var sheets = ListReader.SheetsOf(file, PositionFile.Columns, ofFile, offersAll: true);
+        if (sheets.Length <= 1)
+            return await Of(sheets.FirstOrDefault(), ofFile, [], by, cancel);
+        List<(string Name, PositionPreview Preview)> previews = [];
+        Dictionary<BillId, string> taken = [];
+        foreach (var sheet in sheets)
+        {
+            var findings = new RosterFindings(RosterDraft.AnswersFor(sheet.Name, answers));
+            if (sheet.IsRoster)
+                previews.Add((sheet.Name, await Of(sheet, findings, taken, by, cancel)));
+            else
+                ofFile.Note($"The sheet “{sheet.Name}” is skipped, since it has no headings such as Bill and Position.");
+        }
+
+        var all = new PositionPreview(ListPreview.Of(ofFile)) { Sheets = previews };
+        return all.IsReady ? all with { Rows = [.. previews.SelectMany(one => one.Preview.Rows)] } : all;
+    }
+
+    /// <param name="taken">The sheet that first had each bill. This sheet's bills are added.</param>
+    private async Task<PositionPreview> Of(
+        RosterSheet? sheet, RosterFindings findings, Dictionary<BillId, string> taken, Viewer by, CancellationToken cancel)
+    {
+        var kept = sheet?.HeadingsKey is { } key ? await grains.GetGrain<IRosterColumnsGrain>(key).Recall() : null;
+        var reader = new BillMentions(findings, kept) { Columns = PositionFile.Columns };
+        var (mentions, table) = (sheet is null ? [] : reader.In(sheet), reader.Table);
         if (PositionFile.Against(table) is { } problem)
         {
             if (findings.Open == 0)
@@ -46,7 +76,12 @@ internal sealed class PositionPreviews(
         var cells = new PositionCells(await groups.All(), await members.Staff(cancel), findings);
         var changes = new PositionChanges(cells, findings, California.Day(clock.GetUtcNow()));
         foreach (var (bill, line) in lines)
-            changes.Add(line, held[bill.Id]);
+        {
+            if (taken.TryAdd(bill.Id, sheet!.Name))
+                changes.Add(line, held[bill.Id]);
+            else
+                findings.Problem(line.Line, null, $"{bill.Id.Number} is also on the sheet “{taken[bill.Id]}”. Leave one of the rows out.");
+        }
 
         if (findings.Open > 0)
             return new(Shown(findings, table)) { Unknown = mentioned.Unknown };
@@ -57,14 +92,6 @@ internal sealed class PositionPreviews(
             Refused = changes.Refused,
             Unknown = mentioned.Unknown,
         };
-    }
-
-    private static (RosterFindings, ImmutableArray<BillMention>, ListTable?) Read(
-        byte[] file, IReadOnlyDictionary<string, string> answers, string? keptColumns)
-    {
-        var findings = new RosterFindings(answers);
-        var reader = new BillMentions(findings, keptColumns) { Columns = PositionFile.Columns };
-        return (findings, reader.InFile(file), reader.Table);
     }
 
     private static ListPreview Shown(RosterFindings findings, ListTable? table) => ListPreview.Of(findings) with

@@ -1,4 +1,4 @@
-# So that "My bills" has something for the main personas. The tour's council member has yet to follow SB 594.
+# So that "Following" has something for the main personas. The tour's council member has yet to follow SB 594.
 scripts:
 - stream: following/eq-member-12
   acts:
