@@ -111,7 +111,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
         foreach (var title in sheet.Titles)
             findings.Note("Rows above the headings are skipped.", title.Line);
         if (Table!.Columns.Where(column => column is { Kind: "", Example: not "" }).ToList() is { Count: > 0 } others)
-            findings.Note($"Columns that are not read: {string.Join(", ", others.Select(column => column.Name))}.");
+            findings.Note($"Columns that are not kept: {string.Join(", ", others.Select(column => column.Name))}.");
         if (Table.Columns.Where(column => column is { Kind: "note", Example: not "" }).ToList() is { Count: > 1 } notes)
             findings.Note($"Columns that are joined as the note: {string.Join(", ", notes.Select(column => column.Name))}.");
         return Shown(sheet, sheet.Rows).Where(row => !findings.LeavesOut(row.Line)).SelectMany(row => InRow(row, kinds));
@@ -172,8 +172,15 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             mentions.AddRange(pieces.Select(piece => Alone(line, piece)!));
         if (mentions.Count == 0 && cells.Length > 0)
             Skip(line, cells);
+        else if (cells.Length == 1)
+            pieces.FindAll(piece => IsUnreadNumber(piece, mentions)).ForEach(piece => Skip(line, [piece]));
         return mentions;
     }
+
+    /// <summary>A few words that end in a number, between bills that were read: "also 454", or "SB 6O1" with a letter.</summary>
+    private static bool IsUnreadNumber(string piece, List<BillMention> read) =>
+        piece.Length <= MaxQuoted && char.IsAsciiDigit(piece[^1]) && MeasureSpelling.In(piece).IsEmpty
+        && !read.Exists(mention => piece.EndsWith(mention.Number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal));
 
     /// <summary>Numbers with letters, those that continue them ("AB 1, 2 and 3"), and the official ids in links.</summary>
     private static List<BillMention> InCell(int line, string text)

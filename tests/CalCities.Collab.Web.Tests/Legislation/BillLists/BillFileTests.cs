@@ -31,7 +31,7 @@ public sealed class BillFileTests
         var plan = Plan(file, (ListReader.ColumnsKey, matching));
 
         Assert.Equal(["SB 79|Watch||One\nTwo"], Rows(plan));
-        Assert.Equal(["Columns that are not read: Position.", "Columns that are joined as the note: Notes, Staff Comments."],
+        Assert.Equal(["Columns that are not kept: Position.", "Columns that are joined as the note: Notes, Staff Comments."],
             plan.Findings.Notes);
     }
 

@@ -39,6 +39,15 @@ public sealed class BillsToAddTests
         Assert.Equal("3 bill numbers: 1 to add, 2 waiting for your answer.", Pasted("ABs 306 and 12\n- 79").Summary);
 
     [Fact]
+    public void A_mistyped_or_stray_number_between_bills_is_named()
+    {
+        var plan = Pasted("AB 306, SB 5O1, SB 79, also 454");
+
+        Assert.Equal(2, plan.Bills.Length);
+        Assert.Equal(["Line 1: No bill number in “SB 5O1”.", "Line 1: No bill number in “also 454”."], plan.Findings.Notes);
+    }
+
+    [Fact]
     public void Every_line_is_accounted_for()
     {
         var plan = Pasted("AB 306, 12\nAB 306\nAB 99\nAB 9999\nSB 5\nthe water bill");
