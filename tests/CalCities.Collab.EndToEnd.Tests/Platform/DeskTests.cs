@@ -124,9 +124,24 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.Keyboard.PressAsync("Escape");
         await Expect(Rows(staff).Locator(".btn")).ToBeFocusedAsync();
         await staff.Page.GetByLabel("Priority of AB 306").PressAsync("Enter");
-        await staff.Page.GetByRole(AriaRole.Menuitem, new() { Name = "Low priority" }).PressAsync("Enter");
+        foreach (var (item, key) in new[] { ("Hot priority", "ArrowDown"), ("Priority", "ArrowDown"), ("Low priority", "Enter") })
+        {
+            await Expect(staff.Page.GetByRole(AriaRole.Menuitem, new() { Name = item, Exact = true })).ToBeFocusedAsync();
+            await staff.Page.Keyboard.PressAsync(key);
+        }
+
         await Expect(staff.Page.GetByText("Saved the priority of AB 306.")).ToBeVisibleAsync();
         await Expect(staff.Page.GetByLabel("Priority of AB 306")).ToBeFocusedAsync();
+
+        var note = staff.Page.GetByLabel("Only league staff can read this");
+        await OnPage.Button(staff, "Staff note on AB 306: Add a note").PressAsync("Enter");
+        await Expect(note).ToBeFocusedAsync();
+        await staff.Page.Keyboard.TypeAsync("Call the author");
+        await staff.Page.Keyboard.PressAsync("Escape");
+        await Expect(note).ToHaveCountAsync(0);
+        await OnPage.Button(staff, "Staff note on AB 306: Add a note").PressAsync("Enter");
+        await Expect(note).ToHaveValueAsync("Call the author");
+        await OnPage.Press(staff, "Close");
 
         await staff.Page.GetByLabel("Filter by Priority").SelectOptionAsync("Low priority");
         await staff.Page.GetByLabel("Group by").SelectOptionAsync("Position");

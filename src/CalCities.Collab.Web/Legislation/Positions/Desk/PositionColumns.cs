@@ -21,6 +21,8 @@ internal sealed class PositionRow(LeagueBill bill)
 
     public string Note => Now.Review.NoteOn(Now.Id);
 
+    public StaffNoteDraft? Draft { get; set; }
+
     public IEnumerable<string> Areas => Now.Areas.Select(area => AreaNames.Short(area.Name));
 
     /// <summary>Why staff should look at the position again; null if there is no reason.</summary>

@@ -61,8 +61,16 @@ public sealed partial class PositionsDesk
             row.Now = bills.GetValueOrDefault(row.Now.Id, row.Now);
     }
 
+    private void OpenNote(PositionRow row)
+    {
+        if (row.Draft is null || row.Draft.Text == row.Draft.Shown)
+            row.Draft = new() { Text = row.Note, Shown = row.Note };
+        noting = row;
+    }
+
     private Task NoteSaved(PositionRow row)
     {
+        row.Draft = new() { Text = row.Draft!.Text, Shown = row.Draft.Text };
         (noting, said, refused, last) = (null, $"Saved the note on {row.Now.Number}.", null, null);
         return ReadAgain([row]);
     }
