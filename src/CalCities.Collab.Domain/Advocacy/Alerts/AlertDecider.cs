@@ -25,7 +25,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 
     public static AlertView Initial => AlertView.Nothing;
 
-    public static int FoldVersion => 4;
+    public static int FoldVersion => 5;
 
     public static Decision<AlertEvent> Decide(AlertView state, AlertCommand command, Circumstances given)
     {

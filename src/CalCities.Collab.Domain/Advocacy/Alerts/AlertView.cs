@@ -22,7 +22,11 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
     public static AlertView Fold(AlertView view, Recorded<AlertEvent> recorded) => recorded.Event switch
     {
         AlertEvent.Called e => new(e.Number, view.Alerts.Add(
-            new(e.Alert, e.Words, e.Ask, e.Due, e.To, e.Members, e.By, recorded.Time, Alert.NoAnswers, null) { Script = e.Script })),
+            new(e.Alert, e.Words, e.Ask, e.Due, e.To, e.Members, e.By, recorded.Time, Alert.NoAnswers, null)
+            {
+                Script = e.Script,
+                Subject = e.Subject,
+            })),
         AlertEvent.Reworded e => view.With(e.Alert, alert =>
             alert with { Ask = e.Ask, Script = alert.Script is { } script ? script with { Points = e.Points } : null }),
         AlertEvent.DeadlineSet e => view.With(e.Alert, alert => alert with { Due = e.Due }),
@@ -45,6 +49,10 @@ public sealed record Alert(
     ImmutableSortedDictionary<string, AlertAnswer> Answers, AlertEnd? End)
 {
     public static ImmutableSortedDictionary<string, AlertAnswer> NoAnswers { get; } = ImmutableSortedDictionary.Create<string, AlertAnswer>(StringComparer.Ordinal);
+
+    /// <summary>Staff's own subject for its email.</summary>
+    [Id(13)]
+    public string? Subject { get; init; }
 
     /// <summary>Set where each is asked to call their own legislators.</summary>
     [Id(10)]

@@ -73,6 +73,7 @@ public sealed class AlertDeciderTests
     {
         Ready.When(Ask with { Ask = " " }, Staff).ThenRefused(AlertRefusals.BadAsk);
         Ready.When(Ask with { Ask = new string('a', AlertDecider.MaxAskLength + 1) }, Staff).ThenRefused(AlertRefusals.BadAsk);
+        Ready.When(Ask with { Subject = new('a', AlertDecider.MaxSubjectLength + 1) }, Staff).ThenRefused(AlertRefusals.SubjectTooLong);
         Ready.When(Ask with { Due = By.Start }, Staff).ThenRefused(AlertRefusals.BadDue);
         Ready.When(Ask with { Due = By.Start.AddDays(400) }, Staff).ThenRefused(AlertRefusals.BadDue);
         Ready.When(Ask with { Members = [] }, Staff).ThenRefused(AlertRefusals.Nobody);

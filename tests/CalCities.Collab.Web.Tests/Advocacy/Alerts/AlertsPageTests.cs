@@ -21,7 +21,8 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
     private BillId Bill => OwnBill.Number.Id;
 
     protected override void Exchange(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock)
-        .AddSingleton(_ => ActivatorUtilities.CreateInstance<Inbox.MailAnswers>(Hub.Services));
+        .AddSingleton(_ => ActivatorUtilities.CreateInstance<Inbox.MailAnswers>(Hub.Services))
+        .AddSingleton(_ => Hub.Services.GetRequiredService<Accounts.IAccountBook>());
 
     protected override async Task Begin()
     {
@@ -59,6 +60,9 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-subject", "Trees need you");
         await Shows(page, "[aria-label=Preview] b", "Trees need you");
+        await page.InvokeAsync(() => page.Find("[aria-label=Preview] button").Click());
+        await Shows(page, "[aria-label=Preview] [role=status]",
+            "No test was sent, because your account has no email address. An admin can add one.");
         await Type(page, "#ask-cities", "Ojia");
         await page.WaitForAssertionAsync(() => Assert.Contains("No member city is named Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
         await Type(page, "#ask-cities", "");
