@@ -47,17 +47,19 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
     {
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", "/bills");
+        await staff.Loaded();
+        await staff.Page.Locator(".page-head summary").ClickAsync();
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Enter a rulemaking" }).ClickAsync();
         await staff.Page.GetByLabel("What is it about?").FillAsync("Small engines of parks departments");
         await staff.Page.GetByLabel("Which agency makes the rule?").FillAsync("Air Resources Board");
         await staff.Page.GetByLabel("Who gets letters?").FillAsync("CARB\n1001 I Street");
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Enter it" }).ClickAsync();
-        await Assertions.Expect(staff.Page.GetByRole(AriaRole.Heading, new() { Name = "Rulemaking 1" })).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.GetByRole(AriaRole.Heading, new() { Name = "Small engines", Level = 1 })).ToBeVisibleAsync();
         Assert.Empty(await staff.SeriousBarriers());
 
         await using var member = await chromium.Visit(hub.Address);
         await member.SignIn("eq-member-23", "/bills?q=rulemaking+parks");
-        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Rulemaking 1" }).ClickAsync();
+        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Small engines" }).ClickAsync();
         await member.Page.GetByRole(AriaRole.Button, new() { Name = "Follow Rulemaking 1" }).ClickAsync();
         await Assertions.Expect(member.Page.GetByRole(AriaRole.Button, new() { Name = "Following Rulemaking 1" })).ToBeVisibleAsync();
 

@@ -38,8 +38,8 @@ public sealed class LayersTests
     /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>
     private static readonly string[] Readers =
     [
-        "BillMoveIndex", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue", "VoteCount",
-        "VotingRecord",
+        "BillMoveIndex", "BillOutlook", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue",
+        "VoteCount", "VotingRecord",
     ];
 
     /// <summary>Ids are everyone's, and an id names its own commands, events and views wherever they are.</summary>

@@ -42,7 +42,7 @@ public static partial class BillSpelling
 
     [GeneratedRegex(@"(?<![\p{L}\p{N}'’])(?<measure>(Assembly|Senate)\s{1,3}Bill|[AS](\.\s?)?(B|C(\.\s?)?[AR]|J(\.\s?)?R)|[HS](\.\s?)?R"
         + @"|G\.?R\.?P)(\.|s(?= ))?\s{0,9}(X\s?(?<session>[1-9])[\s\p{Pd}]{1,3}|X(?<session>[1-9]))?(No\.?|#)?\s{0,3}\p{Pd}?\s{0,3}"
-        + @"0{0,9}(?<number>[0-9]{1,6})(?![0-9]|\.[0-9])",
+        + @"0{0,9}(?<number>[0-9]{1,6})(?![0-9]|[.OIl][0-9])",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Spelled();
 

@@ -69,9 +69,9 @@ internal sealed class HearingListReader(DbConnection connection, CancellationTok
     /// <summary>By day and hour. One without an hour comes last on its day.</summary>
     private Task<IEnumerable<StoredHearing>> Hearings(string condition, DynamicParameters values) => Query<StoredHearing>(
         $"""
-        select h.id as Id, coalesce(nullif(h.name, ''), c.name, h.code) as Name, {Clock} as Clock,
+        select h.id as Id, h.cancelled as Cancelled, coalesce(nullif(h.name, ''), c.name, h.code) as Name, {Clock} as Clock,
             coalesce(nullif(h.staff_room, ''), h.room) as Room, coalesce(nullif(h.staff_time_words, ''), h.time_words) as TimeWords,
-            h.cancelled as Cancelled, h.letters_due as LettersDue,
+            h.letters_due as LettersDue,
             (select max({LastReport}) from {BillsToHear}) as LastReport,
             (select count(*) from {BillsToHear}) as Bills,
             (select count(*) from {BillsToHear} and b.finished = 1) as Finished

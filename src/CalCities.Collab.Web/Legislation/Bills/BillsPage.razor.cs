@@ -68,8 +68,11 @@ public sealed partial class BillsPage : LiveComponent
         var count = found.Total == 0 ? "No bills" : Plural.Of(found.Total, "bill");
         var chosen = offered.Areas.FirstOrDefault(one => one.Group.Value == View["area"]);
         var area = chosen is null ? "" : $" in {AreaNames.Short(chosen.Name)}";
-        var page = View.Page();
-        return page > 1 && page <= Pages ? FormattableString.Invariant($"{count}{area}, page {page:N0} of {Pages:N0}") : count + area;
+        var page = View.Page() is > 1 and var number && number <= Pages
+            ? FormattableString.Invariant($", page {number:N0} of {Pages:N0}")
+            : "";
+        var whose = View.List is not null && found.Total > 0 ? ". The positions shown are the league’s." : "";
+        return count + area + page + whose;
     }
 
     private string WhyEmpty()
@@ -79,7 +82,7 @@ public sealed partial class BillsPage : LiveComponent
         if (View.List is { } id && View.Unsorted == BillsView.Of(id))
             return "This list has no bills yet. Press “Add or edit bills”.";
         if (View.Unsorted == BillsView.Following)
-            return "You follow no bills yet. Open a bill and press “Follow”.";
+            return "You follow no bills yet. Open a bill and press “Follow”. To add many at once, press “More”, then “New list”.";
         return View.Unsorted == BillsView.All
             ? "No bills yet. League staff import them from the Legislature."
             : "No bills found. Remove a filter, or try a number such as AB 831.";

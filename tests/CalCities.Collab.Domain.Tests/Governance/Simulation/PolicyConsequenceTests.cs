@@ -86,6 +86,21 @@ public sealed class PolicyConsequenceTests
         Assert.Equal(ProposalRefusals.NoPolicyHere, league.Hub.Send(thread, new ThreadCommand.Propose(null, words), chair));
     }
 
+    [Fact]
+    public void An_overlong_policy_is_told_a_policys_limit()
+    {
+        var words = new MotionWords(null, "", new('w', PolicyChange.MaxLength + 1))
+        {
+            Policy = new(new("policy"), PolicyAction.Add, 0, "", "", ""),
+        };
+        var item = new ItemText(ItemKind.Action, "Bridges", null, words, []);
+        Play(Eq, Schedule);
+
+        var refusal = league.Hub.Send(Last.Meeting.Stream, new MeetingCommand.AddItem(item), By.Person("clerk", Duty.Clerk));
+
+        Assert.Equal("Choose the policy, and enter new wording of up to 3,000 characters.", refusal?.Sentence);
+    }
+
     private void CorrectWording(string text)
     {
         var moved = Last.State.Journal.Steps.Single(step => step.Event is MeetingEvent.Moved);

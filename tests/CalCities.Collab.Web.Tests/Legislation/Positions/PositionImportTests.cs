@@ -133,7 +133,7 @@ public sealed class PositionImportTests(PositionImportTests.SmallLeague league) 
 
         var page = await Press(await Upload(workbook), "All sheets");
         Assert.Equal(["Line 3: AB 9 is also on the sheet “Housing”. Leave one of the rows out."], page.Says("[aria-label=Problems] .grow"));
-        await Press(page, "Leave it out", Apply);
+        await Press(page, "Leave line 3 out", Apply);
 
         Assert.Equal(["Support", "Oppose"], (await Read(9, 10)).Select(row => row.Position));
     }

@@ -164,7 +164,7 @@ internal static class AgendaRules
         if (item.Bill is { } bill && given.Fact<BillFact>(bill.Stream) is null)
             return MeetingRefusals.NoSuchBill;
         if (item.Recommends is { } words && Cleaned.Words(words) is null)
-            return MeetingRefusals.BadWordsOf(words);
+            return PolicyChange.WithOwnLimit(MeetingRefusals.BadWords, words);
         if (item.Recommends?.Policy is not null && !PolicyMotionRules.Allows(item))
             return PolicyMotionRules.NotHere;
         if (papers.Length > MeetingLimits.MaxAttachments)

@@ -44,7 +44,7 @@ internal static class MotionRules
             return misdirected;
         var typed = to is null ? JoinedItems.Worded(turn.Plan, alsoOn, WordsOf(turn, c)) : ReferralRules.WordsOf(turn, to, c.Words.Text);
         if ((onResolution ?? Cleaned.Words(typed)) is not { } words)
-            return MeetingRefusals.BadWordsOf(c.Words);
+            return PolicyChange.WithOwnLimit(MeetingRefusals.BadWords, c.Words);
         if (ApprovesOtherMinutes(turn, c.Kind, words))
             return MeetingRefusals.NotTheseMinutes;
         if (c.Kind == MotionKind.Amend && words.HasConditionOf(session.Top!.Words))
@@ -98,7 +98,7 @@ internal static class MotionRules
         if (notMoved is not null)
             return notMoved;
         if ((onResolution ?? Cleaned.Words(c.Words is null ? null : OperativeWords.Of(ItemUp(turn), c.Words))) is not { } words)
-            return MeetingRefusals.BadWordsOf(c.Words);
+            return PolicyChange.WithOwnLimit(MeetingRefusals.BadWords, c.Words);
         if (words == motion.Words)
             return Decision<MeetingEvent>.Accept();
         if (words.Position is not null && !Parliamentarian.TakesPositions(turn.Session))

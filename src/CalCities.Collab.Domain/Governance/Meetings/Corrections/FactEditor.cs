@@ -79,7 +79,7 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
             ? Plan.Subject(up)?.Text
             : null;
         if (fact.Words is null || Worded(item, was, fact.Words) is not { } words)
-            return MeetingRefusals.BadWordsOf(fact.Words);
+            return PolicyChange.WithOwnLimit(MeetingRefusals.BadWords, fact.Words);
         if (words.Position is not null && (item is null || !Parliamentarian.TakesPositions(Session)))
             return MeetingRefusals.TakesNoPositions;
         if (words.Policy is not null && !PolicyMotionRules.Allows(before, item, kind))
