@@ -64,9 +64,10 @@ public sealed class HearingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
         var page = Render<BillPositions>(p => p.Add(x => x.Bill, Bill).Add(x => x.Prints, SomeBills.After(SomeBills.Observed).Prints));
         await page.WaitForElementAsync("#say-position", Patience);
         await page.InvokeAsync(() => page.Find("#say-position").Change("SupportIfAmended"));
-        await Shows(page, ".warns", "⚠ This committee’s analysis does not list “Support if amended”. Such a letter is filed but not listed.");
+        await Shows(page, ".warns:not([role=status])",
+            "⚠ This committee’s analysis does not list “Support if amended”. Such a letter is filed but not listed.");
         await page.InvokeAsync(() => page.Find("#say-position").Change("Support"));
-        await Shows(page, ".warns");
+        await Shows(page, ".warns:not([role=status])");
     }
 
     [Fact, OwnHub]
