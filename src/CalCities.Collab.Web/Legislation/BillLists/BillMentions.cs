@@ -180,7 +180,7 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     /// <summary>A few words that end in a number, between bills that were read: "also 454", or "SB 6O1" with a letter.</summary>
     private static bool IsUnreadNumber(string piece, List<BillMention> read) =>
         piece.Length <= MaxQuoted && char.IsAsciiDigit(piece[^1]) && MeasureSpelling.In(piece).IsEmpty
-        && !read.Exists(mention => piece.EndsWith(mention.Number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal));
+        && !read.Exists(mention => piece.Split(' ')[^1] == mention.Number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Numbers with letters, those that continue them ("AB 1, 2 and 3"), and the official ids in links.</summary>
     private static List<BillMention> InCell(int line, string text)

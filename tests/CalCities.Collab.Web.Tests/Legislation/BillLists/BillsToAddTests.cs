@@ -41,10 +41,10 @@ public sealed class BillsToAddTests
     [Fact]
     public void A_mistyped_or_stray_number_between_bills_is_named()
     {
-        var plan = Pasted("AB 306, SB 5O1, SB 79, also 454");
+        var plan = Pasted("AB 306, SB 5O1, SB 79, also 479");
 
         Assert.Equal(2, plan.Bills.Length);
-        Assert.Equal(["Line 1: No bill number in “SB 5O1”.", "Line 1: No bill number in “also 454”."], plan.Findings.Notes);
+        Assert.Equal(["Line 1: No bill number in “SB 5O1”.", "Line 1: No bill number in “also 479”."], plan.Findings.Notes);
     }
 
     [Fact]
