@@ -12,7 +12,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     /// <summary>What one reads on a phone.</summary>
     public const int MaxAskLength = 600;
 
-    /// <summary>What a list of emails shows of one.</summary>
+    /// <summary>Mail programs cut off longer subjects.</summary>
     public const int MaxSubjectLength = 120;
 
     /// <summary>Every official of every city.</summary>
@@ -137,6 +137,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     /// <summary>A second press can arrive after the first is recorded. Later, the same alert is meant as a reminder.</summary>
     private static bool IsDoublePress(Alert earlier, AlertCommand.Call c, DateTimeOffset now) =>
         now - earlier.At < TimeSpan.FromMinutes(1) && (earlier.Ask, earlier.Due) == (PlainText.Line(c.Ask), c.Due)
+        && (earlier.Subject ?? "") == PlainText.Line(c.Subject)
         && earlier.Script == (c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null)
         && earlier.Members.Select(asked => asked.Member).SequenceEqual(c.Members.Select(asked => asked.Member))
         && c.Members.All(asked => earlier.TargetsOf(asked.Member).SequenceEqual(asked.Calls ?? []));

@@ -40,6 +40,7 @@ public sealed class AlertDeciderTests
         Assert.Single(Called.At(By.Start.AddMinutes(1)).When(Ask, Staff).Decision.Events);
         Assert.Single(Called.When(Ask with { Members = [Asked[0]] }, Staff).Decision.Events);
         Assert.Single(Called.When(Ask with { Ask = "Write to your senator." }, Staff).Decision.Events);
+        Assert.Single(Called.When(Ask with { Subject = "Calls needed today" }, Staff).Decision.Events);
     }
 
     public static TheoryData<string, Refusal> Refused => new()
