@@ -47,7 +47,7 @@ public sealed record BillOutlook(BillStatus Status, DecidingBody? Holder, int St
             return outlook;
         if (holder == DecidingBody.Governor)
             return outlook.BeforeGovernor(bill.Presented is { } presented ? GovernorsClock.Of(presented, calendar) : null, today);
-        // Of a day that has a hearing of its own, the history may not have heard the last.
+        // The history's date counts only if no hearing is stored for that day. A stored one may have been canceled since.
         if (outlook.Heard is null && bill.Announced is { } day && day >= today && known.TrueForAll(row => row.Hearing.Day != day))
             return outlook with { Next = holder, NextDay = day, NextInWords = $"Hearing on {California.Date(day, today)}" };
         if (holder.Code == SenateRules)

@@ -144,7 +144,7 @@ public sealed class PositionImportTests(PositionImportTests.SmallLeague league) 
         const string Secret = "Swayable over lunch";
         await league.Host.Door.Execute(Caller.InProcess(Staff.Member), new BillReviewId(Bill(11).Years), new("note"),
             new BillReviewCommand.Note(Bill(11).Id, Secret, ""), TestContext.Current.CancellationToken);
-        await Press(await Upload("Bill,Position,Taken by\nAB 11,Oppose,Staff"), Apply);
+        await Press(await Upload($"Bill,Position,Taken by,{PositionColumns.Note}\nAB 11,Oppose,Staff,{Secret}"), Apply);
         using var mayor = await league.Host.Browser(await league.Host.Join("mayor", "Mayor", "Davis"));
         using var admin = await league.Host.Browser(await league.Host.Join("admin", "Admin", null, Duty.Admin));
         using var visitor = await league.Host.Browser(null);

@@ -52,7 +52,7 @@ internal sealed record EmailedPost(
         if (Parts.Any(part => part.Kind == PartKind.Foreign))
             yield return "An earlier or forwarded email was left out, with anything that you typed inside it.";
         if (Parts.Any(part => part.Kind == PartKind.NewSignature))
-            yield return "Some lines were taken for your signature or a disclaimer, and left out. You won’t be told of these lines again.";
+            yield return "Some lines looked like your signature or a disclaimer and were left out. We won’t mention them again.";
         foreach (var line in Problems.Concat(Logos.Select(name => $"“{name}” was taken for a logo, and left out.")))
             yield return line;
     }
