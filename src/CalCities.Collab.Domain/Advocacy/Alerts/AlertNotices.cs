@@ -16,7 +16,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 
     public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
@@ -26,6 +26,8 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
             AlertEvent.Called e => Call(bill, subject, e),
             AlertEvent.Reworded e => [new Revise(subject, KeyOf(e.Alert), Alert.InWords(view.Find(e.Alert)!.Due, e.Ask))],
             AlertEvent.DeadlineSet e => TellDeadline(bill, subject, view.Number, view.Find(e.Alert)!),
+            AlertEvent.Answered e when recorded.Actor.Member is { } member => [new Done(subject, KeyOf(e.Alert), member)],
+            AlertEvent.CallReported e when recorded.Actor.Member is { } member => [new Done(subject, KeyOf(e.Alert), member)],
             AlertEvent.Voted e => TellCallers(bill, subject, view, e),
             AlertEvent.Ended e => [new Retract(subject, KeyOf(e.Alert)), new Leave(Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert)))],
             _ => [],

@@ -38,7 +38,7 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
     private const string SpeakUp = "If that isn’t right, tell the chair at once.";
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<ElectionEvent> recorded, Election view) => new Teller(recorded, view).Actions();
 
@@ -69,13 +69,13 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             ElectionEvent.Closed when view.Rounds[^1].Floor is not null => [],
             ElectionEvent.Opened e =>
                 [new Retract(subject, Nominate), .. Announce(e.Second), .. AskToVote($"Voting is open: “{plan.Title}”.")],
-            ElectionEvent.BallotCast e => [.. TellHolder(e.Elector, e.Alternate, e.By), .. TellReplaced(e)],
+            ElectionEvent.BallotCast e => [.. HasVoted(), .. TellHolder(e.Elector, e.Alternate, e.By), .. TellReplaced(e)],
             ElectionEvent.Reminded => AskToVote($"You haven’t voted yet: “{plan.Title}”."),
             ElectionEvent.CloseMoved => [new Retract(subject, Vote), .. AskToVote($"“{plan.Title}” has a new closing time.")],
             ElectionEvent.KeyMade e => AskForTrials(e.Place),
             ElectionEvent.TrialPassed e => [new Retract(subject, Keys, Audience.Of(plan.Inspectors[e.Place]))],
             ElectionEvent.SecretBallotCast e when recorded.Actor.Member is { } voter =>
-                [Receipt(voter, e.Tracker), .. TellHolder(e.Elector, e.Alternate, e.By)],
+                [.. HasVoted(), Receipt(voter, e.Tracker), .. TellHolder(e.Elector, e.Alternate, e.By)],
             ElectionEvent.Closed when plan.IsSecret && SecretRules.AgainstCounting(plan, view.Current) is null =>
             [
                 new Retract(subject, Vote),
@@ -110,6 +110,8 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
         };
 
         private static string KeyOfNominee(int nominee) => FormattableString.Invariant($"{Nominate}/{nominee}");
+
+        private NoticeAction[] HasVoted() => recorded.Actor.Member is { } voter ? [new Done(subject, Vote, voter)] : [];
 
         private string HasEnded() =>
             $"“{plan.Title}” has ended.{(ResultRules.ReplacesVote(view) ? " A second vote has replaced the earlier one." : "")}";

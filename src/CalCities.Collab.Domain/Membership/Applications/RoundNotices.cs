@@ -25,7 +25,7 @@ public sealed class RoundNotices : INoticeRules<RoundEvent, RoundView>
 
     public static readonly NoticeType JoinDeclined = new("join-declined", InboxKind.Applications, NoticeType.AnyMember);
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<RoundEvent> recorded, RoundView view) =>
         view.Plan?.IsForJoining() == true ? OfJoinRequest(recorded, view) : OfApplication(recorded, view);
@@ -63,6 +63,8 @@ public sealed class RoundNotices : INoticeRules<RoundEvent, RoundView>
         yield return new Tell(Audience.Of(applicant), step) { IncludesActor = true };
         var key = $"waits/{applicant}";
         yield return new Expire(subject, key);
+        if (recorded.Actor.Member is { } officer && officer != applicant)
+            yield return new Done(subject, key, officer);
         if (recorded.Event.ComesTo() is not { } desk)
             yield break;
         var waits = new Notice(Waits, subject, title, $"A new application for “{title}” is waiting for your decision.", "/appointments");

@@ -23,6 +23,9 @@ public sealed record InboxRow(long Position, int Item, long Version, DateTimeOff
     /// <summary>It takes back an earlier notice, and has that one's type and key.</summary>
     public bool IsWithdrawal { get; init; }
 
+    /// <summary>The member has done what it asks.</summary>
+    public bool IsDone { get; init; }
+
     /// <summary>The channel that is about to send it has sent an earlier notice of the same matter (<see cref="After"/>).</summary>
     public bool IsFollowUp { get; init; }
 
@@ -104,22 +107,6 @@ public sealed record InboxList(ImmutableArray<InboxRow> Rows) : ICostlyList
     {
         var readable = list.Rows.RemoveAll(row => !row.Type.MayRead(viewer.Standing, row.Notice));
         return readable.Length == list.Rows.Length ? list : list with { Rows = readable };
-    }
-}
-
-/// <summary>How far a member has read: everything up to a position, and further for some keys (<see cref="InboxRow.ReadKey"/>).</summary>
-[GenerateSerializer, Immutable, Alias("inbox.marks")]
-public sealed record InboxMarks(long UpTo, ImmutableDictionary<string, long> Things)
-{
-    public static InboxMarks None { get; } = new(0, ImmutableDictionary.Create<string, long>(StringComparer.Ordinal));
-
-    /// <summary>What was read on a thread's own page is read here too.</summary>
-    public bool HasRead(InboxRow row, IReadOnlyDictionary<ThreadId, Versions> threads)
-    {
-        if (row.Position <= UpTo || row.Position <= Things.GetValueOrDefault(row.ReadKey))
-            return true;
-        var subject = row.Notice.Subject;
-        return subject.Type == SubjectId.Thread && threads.GetValueOrDefault(new(subject.Key), Versions.None).Contains(row.Version);
     }
 }
 

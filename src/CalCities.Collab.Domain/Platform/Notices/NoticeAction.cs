@@ -75,6 +75,11 @@ public abstract record NoticeAction
         public NoticeType? Except { get; init; }
     }
 
+    /// <summary>
+    /// A member has done what the earlier notices under a key ask, so they count as read. Unlike retracted ones, they are still corrected.
+    /// </summary>
+    public sealed record Done(SubjectId Subject, string Key, Members.MemberId By) : NoticeAction;
+
     /// <summary>Shows notices again that were retracted from all, and tells again those that were withdrawn.</summary>
     public sealed record Restore(SubjectId Subject, string Key) : NoticeAction;
 

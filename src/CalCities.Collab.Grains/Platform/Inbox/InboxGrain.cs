@@ -12,13 +12,20 @@ public interface IInboxGrain : IGrainWithStringKey
     [Alias("Marks")]
     Task<InboxMarks> Marks();
 
-    /// <summary>The member has read this (<see cref="InboxRow.ReadKey"/>) up to this position; a mark never goes back.</summary>
+    /// <summary>The member has read this (<see cref="InboxRow.ReadKey"/>) up to this position, or further than it already.</summary>
     [Alias("MarkRead")]
     Task MarkRead(string thing, long position);
 
     /// <summary>The member has read everything up to this position.</summary>
     [Alias("MarkAllRead")]
     Task MarkAllRead(long position);
+
+    /// <summary>The member has read all of this too.</summary>
+    [Alias("Mark")]
+    Task<MarkChange> Mark(InboxMarks read);
+
+    [Alias("Undo")]
+    Task Undo(MarkChange change);
 
     [Alias("Choices")]
     Task<MailChoices> Choices();
@@ -47,23 +54,21 @@ internal sealed class InboxGrain(
 
     public Task<InboxMarks> Marks() => Task.FromResult(marks.State.Marks);
 
-    public async Task MarkRead(string thing, long position)
+    public Task MarkRead(string thing, long position) => Mark(new(0, InboxMarks.None.Things.Add(thing, position)));
+
+    public Task MarkAllRead(long position) => Mark(InboxMarks.None with { UpTo = position });
+
+    public async Task<MarkChange> Mark(InboxMarks read)
     {
-        var now = marks.State.Marks;
-        if (position <= now.UpTo || position <= now.Things.GetValueOrDefault(thing))
-            return;
-        var things = now.Things.SetItem(thing, position);
-        if (things.Count > MaxThings)
-            things = things.Remove(things.MinBy(mark => mark.Value).Key);
-        await Keep(now with { Things = things });
+        var (before, after) = (marks.State.Marks, marks.State.Marks.Plus(read));
+        var oldest = after.Things.OrderByDescending(mark => mark.Value).Skip(MaxThings).Select(mark => mark.Key);
+        after = after with { Things = after.Things.RemoveRange(oldest) };
+        if (after != before)
+            await Keep(after);
+        return new(before, after);
     }
 
-    public async Task MarkAllRead(long position)
-    {
-        var now = marks.State.Marks;
-        if (position > now.UpTo)
-            await Keep(now with { UpTo = position, Things = now.Things.RemoveRange(now.Things.Where(mark => mark.Value <= position).Select(mark => mark.Key)) });
-    }
+    public Task Undo(MarkChange change) => Keep(marks.State.Marks.Undo(change));
 
     public Task<MailChoices> Choices() => Task.FromResult(choices.State.Choices);
 

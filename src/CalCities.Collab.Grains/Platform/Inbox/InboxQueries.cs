@@ -23,7 +23,7 @@ public sealed class InboxQueries(IHubDatabase database)
         i.position as Position, i.item as Item, n.type as Type, n.subject as Subject, n.path as Path, n.title as Title,
         n.sentence as Sentence, n.excerpt as Excerpt, n.address as Address, n.group_slug as GroupSlug, n.group_only as GroupOnly,
         n.due as Due, n.version as Version, n.at as At, n.claim as Claim, n.withdrawal as Withdrawal, i.replaces as Replaces,
-        i.corrects as Corrects
+        i.corrects as Corrects, i.done as Done
         """;
 
     private const string IsShown =
@@ -148,6 +148,7 @@ public sealed class InboxQueries(IHubDatabase database)
         public int Withdrawal { get; init; }
         public int Replaces { get; init; }
         public int Corrects { get; init; }
+        public int Done { get; init; }
 
         public InboxRow ToInboxRow()
         {
@@ -169,6 +170,7 @@ public sealed class InboxQueries(IHubDatabase database)
                 Claim = Claim is null ? null : new(Claim, Sentence),
                 IsReplacement = Replaces == 1,
                 IsWithdrawal = Withdrawal == 1,
+                IsDone = Done == 1,
             };
         }
     }

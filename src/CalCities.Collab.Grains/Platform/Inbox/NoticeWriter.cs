@@ -58,6 +58,9 @@ internal sealed partial class NoticeWriter(Recorded<object> recorded, IndexBatch
                 batch.Run($"update inbox_notices set due = 0 where {IsAtPath} and position < @position and type <> @spared",
                     new { path = PathOf(expire.Subject, expire.Key), position = recorded.Position, spared = expire.Except?.Name ?? "" });
                 break;
+            case NoticeAction.Done done:
+                MarkDone(done);
+                break;
             case NoticeAction.Restore restore:
                 Restore(restore.Subject, restore.Key);
                 break;
@@ -287,6 +290,17 @@ internal sealed partial class NoticeWriter(Recorded<object> recorded, IndexBatch
                 and member in ({sql.Members(members)})
             """, sql.Parameters);
         TouchRecipientsOf(path);
+    }
+
+    private void MarkDone(NoticeAction.Done done)
+    {
+        batch.Run(
+            $"""
+            update inbox set done = 1
+            where member = @member and position < @position
+                and (position, notice) in (select position, number from inbox_notices where {IsAtPath})
+            """, new { member = done.By.Value, position = recorded.Position, path = PathOf(done.Subject, done.Key) });
+        batch.Touch(done.By.Value);
     }
 
     private void TouchRecipientsOf(string path) => batch.TouchFound(

@@ -29,6 +29,7 @@ public sealed class ProposalNoticesTests
     public void An_accepted_change_is_told_to_its_author_and_to_those_whose_answer_it_outdates() => Assert.Equal(
         [
             "expire motion/1/change/1",
+            "eq-member-01 did motion/1/change/1",
             $"tell eq-member-02: Council Member, Arcata accepted your change to a motion in {Title}.",
             $"tell eq-chair: A motion that you answered in {Title} has new wording. You can say whether you support it now.",
         ], Lines(Suggested.After(Author, new AcceptChange(1, 1, 1))));
@@ -70,7 +71,7 @@ public sealed class ProposalNoticesTests
 
         Assert.Equal(
             AlsoToSeats($"({Involved} and eq-member-02)",
-                $"Council Member, Arcata corrected a straw poll in {Title}. Answer it, or check your answer."),
+                $"Council Member, Arcata corrected a poll in {Title}. Answer it, or check your answer."),
             NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(log[..^1]).Lines());
         Assert.Equal(["retract poll/1"], NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(log).Lines());
     }

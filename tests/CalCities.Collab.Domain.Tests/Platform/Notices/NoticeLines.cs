@@ -23,6 +23,7 @@ internal static class NoticeLines
         NoticeAction.Retract retract => $"retract {retract.Key}{(retract.From is null ? "" : $" from {Of(retract.From)}")}",
         NoticeAction.Withdraw withdraw => $"withdraw {withdraw.Key}",
         NoticeAction.Expire expire => $"expire {(expire.Key.Length == 0 ? "all" : expire.Key)}",
+        NoticeAction.Done done => $"{done.By} did {done.Key}",
         NoticeAction.Restore restore => $"restore {restore.Key}",
         NoticeAction.Join join => $"{Of(join.Who)} join {join.Audience.Path}",
         NoticeAction.Leave leave => $"{(leave.Who is null ? "all" : Of(leave.Who))} leave {leave.Audience.Path}",

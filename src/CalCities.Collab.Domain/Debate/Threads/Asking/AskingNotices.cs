@@ -10,7 +10,7 @@ public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
 {
     public static readonly NoticeType Requested = new("answer-requested", InboxKind.Mentions, ThreadNotices.MayRead) { StandsAlone = true };
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     /// <summary>The motion or poll that a notice invites its reader to answer.</summary>
     public static GroupQuestion? QuestionOf(Notice notice) => notice.Key.Split('/') switch
@@ -24,11 +24,21 @@ public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
     {
         IAboutRequest { Question: var question } => Announce(recorded, view, question),
+        ThreadEvent.Sounded { Answer: not null } e => Answered(recorded, view, new(GroupQuestionKind.Motion, e.Proposal)),
+        ThreadEvent.PollAnswered { Picks.IsEmpty: false } e => Answered(recorded, view, new(GroupQuestionKind.Poll, e.Poll)),
         ThreadEvent.ProposalWithdrawn or ThreadEvent.ProposalRestored or ThreadEvent.PollSet or ThreadEvent.PollRemoved
             or ThreadEvent.Hidden or ThreadEvent.Unhidden or IAboutWithholding or ThreadEvent.Closed or ThreadEvent.Reopened =>
             view.Requests.Where(one => one.IsOpenAt(recorded.Time)).SelectMany(one => ShowOrTakeBack(view, one.Question, recorded.Time)),
         _ => [],
     };
+
+    private static NoticeAction[] Answered(Recorded<ThreadEvent> recorded, ThreadView view, GroupQuestion question)
+    {
+        if (recorded.Actor.Member is not { } member || !view.Requests.Any(one => one.Question == question))
+            return [];
+        var subject = ThreadNotices.SubjectOf(view);
+        return [new Done(subject, RequestKey(question), member), new Done(subject, ReminderKey(question), member)];
+    }
 
     /// <summary>Those who were asked are told if the question is taken down. If it only closes early, it leaves their inbox.</summary>
     private static NoticeAction[] ShowOrTakeBack(ThreadView view, GroupQuestion question, DateTimeOffset now)

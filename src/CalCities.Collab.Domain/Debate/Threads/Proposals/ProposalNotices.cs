@@ -25,7 +25,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
     public static readonly NoticeType BriefWithdrawn =
         new("brief-withdrawn", InboxKind.Replies, ThreadNotices.MayRead) { StandsAlone = true };
 
-    public static int Version => 3;
+    public static int Version => 4;
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) =>
         TakeBack(recorded.Event, view).Concat(Announce(recorded.Event, view));
@@ -40,8 +40,8 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
             ThreadEvent.ProposalRestored e => [new Retract(subject, RemovalKey(e.Proposal)), ShowOrHide(view.Proposals[e.Proposal - 1])],
             ThreadEvent.Hidden e => view.Proposals.Where(proposal => proposal.From == e.Post).Select(ShowOrHide),
             ThreadEvent.Unhidden e => view.Proposals.Where(proposal => proposal.From == e.Post).Select(ShowOrHide),
-            ThreadEvent.ChangeAccepted e => [new Expire(subject, ChangeKey(e.Proposal, e.Suggestion))],
-            ThreadEvent.ChangeDeclined e => [new Expire(subject, ChangeKey(e.Proposal, e.Suggestion))],
+            ThreadEvent.ChangeAccepted e => Answered(e.Proposal, e.Suggestion),
+            ThreadEvent.ChangeDeclined e => Answered(e.Proposal, e.Suggestion),
             ThreadEvent.ChangeWithdrawn e => [new Expire(subject, ChangeKey(e.Proposal, e.Suggestion))],
             ThreadEvent.SentToAgenda e => [new Expire(subject, AgendaKey(e.Proposal))],
             ThreadEvent.TakenOffAgenda e => [new Expire(subject, AgendaKey(e.Proposal))],
@@ -49,6 +49,12 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
             ThreadEvent.PollRemoved e => [new Retract(subject, PollKey(e.Poll))],
             _ => [],
         };
+
+        NoticeAction[] Answered(int motion, int suggestion) =>
+        [
+            new Expire(subject, ChangeKey(motion, suggestion)),
+            new Done(subject, ChangeKey(motion, suggestion), view.Proposals[motion - 1].Proposer),
+        ];
 
         NoticeAction ShowOrHide(Proposal proposal) =>
             view.IsShown(proposal) ? new Restore(subject, MotionKey(proposal.Number)) : new Retract(subject, MotionKey(proposal.Number));
@@ -119,11 +125,11 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
     /// <summary>A correction is also told to those who answered the earlier poll.</summary>
     private static Tell PollOpened(ThreadView view, ThreadEvent.PollOpened e)
     {
-        var (to, sentence) = (ThreadNotices.Involved(view), $"{e.By.DisplayName} started a straw poll in “{view.Head!.Title}”.");
+        var (to, sentence) = (ThreadNotices.Involved(view), $"{e.By.DisplayName} started a poll in “{view.Head!.Title}”.");
         if (e.Replaces is { } earlier)
         {
             to = to.Plus(Audience.Of(view.Polls[earlier - 1].Answers.Keys.Select(member => new MemberId(member))));
-            sentence = $"{e.By.DisplayName} corrected a straw poll in “{view.Head.Title}”. Answer it, or check your answer.";
+            sentence = $"{e.By.DisplayName} corrected a poll in “{view.Head.Title}”. Answer it, or check your answer.";
         }
 
         var notice = ThreadNotices.About(view, Asked, sentence);

@@ -30,12 +30,12 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
 
     public static readonly NoticeType AskedToAnswer = new("meeting-answer-requested", InboxKind.Meetings, Votes) { IsForCalendar = true };
 
-    private const string Key = "invitation";
+    private const string Key = "invitation", AnswerKey = $"{Key}/answer";
 
     /// <summary>Quiet hours can hold a cancellation this long, and its reader's seat may end meanwhile.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view)
     {
@@ -49,6 +49,8 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
             MeetingEvent.Cancelled => [.. Update(), .. SaveUntil(recorded.Time, recorded.Time + LongestWait)],
             MeetingEvent.Adjourned => SaveUntil(recorded.Time, recorded.Time),
             MeetingEvent.ReminderSent => [Remind(Reminded, plan.Absences.Regrets, $"“{plan.Title}” is coming up.")],
+            MeetingEvent.InvitationAccepted e => [new Done(subject, AnswerKey, e.Seat)],
+            MeetingEvent.RegretsSent e => [new Done(subject, AnswerKey, e.Seat)],
             MeetingEvent.AnswersRequested =>
             [
                 Remind(AskedToAnswer, plan.Absences.Accepted.Select(one => one.Seat).Concat(plan.Absences.Regrets)
@@ -86,7 +88,7 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
         Notice About(NoticeType type, string sentence) => new(type, subject, plan.Title, sentence, $"/meetings/{view.Meeting}")
         {
             Excerpt = $"{plan.GroupName}, {California.Appointment(plan.Starts)}",
-            Key = Key,
+            Key = type == AskedToAnswer ? AnswerKey : Key,
             Group = plan.Group,
             Due = plan.Starts,
         };
