@@ -89,6 +89,26 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
     protected static Task Shows<T>(IRenderedComponent<T> page, string selector, params string[] texts) where T : IComponent =>
         page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal), Patience);
 
+    /// <summary>Like <see cref="Shows"/>, for a queue: its reader asks for the rows that have arrived.</summary>
+    protected static async Task Queues<T>(IRenderedComponent<T> page, string selector, params string[] texts) where T : IComponent
+    {
+        const string Arrivals = "button[value=arrivals]";
+        for (var isShown = false; !isShown;)
+        {
+            await page.WaitForAssertionAsync(() =>
+            {
+                Assert.Empty(page.FindAll(".queue .skeleton"));
+                isShown = page.FindAll(Arrivals).Count == 0;
+                if (isShown)
+                    Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal);
+            }, Patience);
+            await page.InvokeAsync(() => page.FindAll(Arrivals) is [var button] ? button.ClickAsync(new()) : Task.CompletedTask);
+        }
+    }
+
+    protected IRenderedComponent<Inbox.Queue> NeedsYou() =>
+        Render<Inbox.Queue>(given => given.Add(queue => queue.Filter, Inbox.QueueFilter.NeedsYou));
+
     /// <summary>What an element says as a reader sees it: its pieces apart, punctuation where it belongs.</summary>
     protected static string Words(AngleSharp.Dom.IElement element) =>
         string.Join(' ', string.Join(' ', Texts(element)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))

@@ -47,13 +47,12 @@ public sealed class AnalystsHourTests(Chromium chromium)
 
         await using var colleague = await Enter("eq-member-02", new Uri(analyst.Page.Url).PathAndQuery);
         await Expect(Part(colleague, "Council priorities")).ToContainTextAsync(Note);
-        await colleague.Page.GotoAsync("/");
-        var news = colleague.Page.GetByRole(AriaRole.Region, new() { Name = "Your bills since your last visit" });
-        await Expect(news).ToContainTextAsync("Nothing new on your 80 bills.");
 
         await Import(admin, isAmended: true, "0 new, 1 changed");
 
-        await Expect(news.GetByRole(AriaRole.Listitem).Filter(new() { HasText = "AB 7002" })).ToContainTextAsync(Change);
+        await colleague.Page.GotoAsync("/inbox?show=bills");
+        await Expect(colleague.Page.Locator(".queue li").Filter(new() { HasText = "1 bill on “Council priorities” changed" }))
+            .ToContainTextAsync("AB 7002: Amended");
         Assert.Empty(await colleague.SeriousBarriers());
         await analyst.Page.GetByRole(AriaRole.Link, new() { Name = "Report to the council" }).ClickAsync();
         await analyst.Page.GetByLabel("Include the notes").CheckAsync();

@@ -20,7 +20,9 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         // What was there before is read.
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "Inbox" }).ClickAsync();
         await Assertions.Expect(follower.Page.Locator($"[aria-label=Notifications] a[href^='/threads/{thread}#']")).ToBeVisibleAsync();
+        await NoRowMovesWhenTheFirstIsDismissed(follower);
         await follower.Page.GetByRole(AriaRole.Button, new() { Name = "Mark all read" }).ClickAsync();
+        await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "All read" })).ToBeVisibleAsync();
         await follower.Page.GotoAsync("/bills");
         await Assertions.Expect(follower.Page.Locator("a.bell")).ToHaveAccessibleNameAsync("Inbox");
 
@@ -34,7 +36,7 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(writer.WritingBox()).ToHaveValueAsync("");
 
         await follower.Page.Locator("a.bell").ClickAsync();
-        await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "Inbox: 1 new" })).ToBeVisibleAsync();
+        await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "1 unread" })).ToBeVisibleAsync();
         Assert.Empty(await follower.SeriousBarriers());
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "2 new posts in “A thread to follow”" }).ClickAsync();
         await Assertions.Expect(follower.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"/threads/{thread}#post-"));
@@ -57,5 +59,20 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(member.Page.GetByLabel("Your assistant’s email address")).ToBeVisibleAsync();
         Assert.Empty(await member.SeriousBarriers());
         await member.Leave();
+    }
+
+    private static async Task NoRowMovesWhenTheFirstIsDismissed(Visitor member)
+    {
+        await member.See(new(390, 844));
+        var rows = member.Page.Locator(".queue li");
+        var before = await Tops();
+
+        await rows.First.GetByRole(AriaRole.Button).ClickAsync();
+
+        await Assertions.Expect(rows.First.GetByRole(AriaRole.Button, new() { Name = "Undo" })).ToBeFocusedAsync();
+        Assert.Equal(before, await Tops());
+        await member.See(new(1400));
+
+        Task<int[]> Tops() => rows.EvaluateAllAsync<int[]>("rows => rows.slice(0, 8).map(row => row.offsetTop)");
     }
 }

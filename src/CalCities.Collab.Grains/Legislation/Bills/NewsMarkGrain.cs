@@ -4,7 +4,7 @@ namespace CalCities.Collab.Bills;
 
 /// <summary>
 /// How far one member has read the changes of their bills; its key is the member's id. Like a thread's read marks it is grain storage,
-/// since only its latest value matters.
+/// since only its latest value matters. No page uses it; it stays for programs written against a release.
 /// </summary>
 [Alias("bills.INewsMarkGrain")]
 public interface INewsMarkGrain : IGrainWithStringKey

@@ -20,6 +20,7 @@ internal sealed class AlertToDos(AlertQueries alerts, TimeProvider clock) : IToD
             {
                 Due = row.Due,
                 Bill = row.Bill,
+                Replaces = [AlertNotices.Called],
             };
         }
     }

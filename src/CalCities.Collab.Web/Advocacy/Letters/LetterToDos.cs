@@ -60,6 +60,7 @@ internal sealed class LetterToDos(HearingQueries hearings, TimeProvider clock) :
         {
             Due = hearing.LettersDue,
             Bill = id,
+            Replaces = [HearingNotices.LetterDue],
         };
     }
 

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Today;
 
-/// <summary>The start page: what is live, what the member owes, and what is new.</summary>
+/// <summary>The start page: what is live, what needs the member, and what is next.</summary>
 public sealed partial class TodayPage : LiveComponent
 {
     private const int MaxShown = 3;

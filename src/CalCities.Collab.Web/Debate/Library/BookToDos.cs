@@ -19,7 +19,8 @@ internal sealed class BookToDos(LibraryQueries library) : IToDoSource
                 yield return new(FormattableString.Invariant($"policy/{book.Id}/{change.Number}"), "A vote conflicts with the policy book",
                     change.Vote.Moved.Heading(), "Review", "/admin/library/changes")
                 {
-                    HoldsUpRecord = true,
+                    ComesFirst = true,
+                    Replaces = [BookNotices.Held],
                 };
             }
         }

@@ -36,7 +36,7 @@ internal sealed class ElectionToDos(ElectionQueries elections, TimeProvider cloc
         var own = election.Nominees.FirstOrDefault(one => one.Member == viewer.Member && one.State == NomineeState.Nominated);
         if (own is null || !election.TakesNominations)
             return null;
-        return Step(about, $"nominee/{own.Number}", "you are nominated", "Answer");
+        return Step(about, $"nominee/{own.Number}", "you are nominated", "Answer") with { Replaces = [ElectionNotices.Nominated] };
     }
 
     private async Task<ToDo?> Ballot(Viewer viewer, IWatching page, ElectionPlan plan, VotingRound round, ToDo about)
@@ -52,7 +52,8 @@ internal sealed class ElectionToDos(ElectionQueries elections, TimeProvider cloc
         if (round.Ballots.ContainsKey(elector) || round.Secret?.Ballots.ContainsKey(elector) == true)
             return null;
         var when = round.Closes is { } closes ? $"closes {California.DateAndTime(closes)}" : "voting now";
-        return Step(about, $"ballot/{round.Number}", when, "Vote") with { Due = round.Closes };
+        var vote = Step(about, $"ballot/{round.Number}", when, "Vote");
+        return vote with { Due = round.Closes, ComesFirst = true, Replaces = [ElectionNotices.Opened] };
     }
 
     private static async Task<ToDo?> Result(Viewer viewer, IWatching page, Election election, VotingRound round, ToDo about)

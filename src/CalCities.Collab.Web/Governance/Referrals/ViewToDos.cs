@@ -30,6 +30,7 @@ internal sealed class ViewToDos(ReferralQueries referrals, TimeProvider clock) :
                     $"/bills/{id}?tab=positions#our-groups")
                 {
                     Due = California.EndOf(request.Due),
+                    Replaces = [ReferralNotices.Asked],
                 };
             }
         }

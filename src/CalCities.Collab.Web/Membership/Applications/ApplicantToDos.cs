@@ -18,7 +18,10 @@ internal sealed class ApplicantToDos(RoundQueries rounds) : IToDoSource
     }
 
     private static ToDo ToAppoint(WaitingRow row) => new($"applicants/{row.Round}/{row.Desk}/{row.Count}", row.Plan.Title,
-        Plural.Of(row.Count, "application waits", "applications wait"), "Review", $"/appointments/{row.Round}/{row.Desk}");
+        Plural.Of(row.Count, "application waits", "applications wait"), "Review", $"/appointments/{row.Round}/{row.Desk}")
+    {
+        Replaces = [RoundNotices.Waits],
+    };
 
     /// <summary>Staff get it only while the caucus has no officers.</summary>
     private static async Task<ToDo?> ToAdmit(WaitingRow row, Viewer viewer, IWatching page)
@@ -32,6 +35,9 @@ internal sealed class ApplicantToDos(RoundQueries rounds) : IToDoSource
         if (round?.Applicants.Values.Where(JoinRequests.IsPending).MaxBy(one => one.Steps[0].At) is not { } newest)
             return null;
         return new($"applicants/{row.Round}/{newest.Steps[0].At.UtcTicks}", newest.With.Name,
-            Plural.Of(row.Count, "person asks to join", "people ask to join"), "Review", $"/groups/{caucus.Group}?tab=people");
+            Plural.Of(row.Count, "person asks to join", "people ask to join"), "Review", $"/groups/{caucus.Group}?tab=people")
+        {
+            Replaces = [RoundNotices.JoinAsked],
+        };
     }
 }

@@ -24,7 +24,7 @@ public abstract class InboxComponent : LiveComponent
     /// <summary>What stands in it, newest first; null while it isn't known yet.</summary>
     protected ImmutableArray<InboxEntry>? Entries { get; private set; }
 
-    /// <summary>The number on the bell and in the inbox's heading.</summary>
+    /// <summary>The number on the bell.</summary>
     protected int Unread => InboxEntry.CountUnread(Entries ?? []);
 
     private int UnreadNotices => Entries?.Where(entry => entry.IsUnread).Sum(entry => entry.Rows.Length) ?? 0;
@@ -35,7 +35,8 @@ public abstract class InboxComponent : LiveComponent
         var (member, page) = (Me, PageNumber);
         var name = FormattableString.Invariant($"page-{page}");
         Inbox = await WatchIndex(InboxQueries.TopicOf(member), name, cancel => Queries.Of(member, page, cancel), InboxList.For);
-        await Count();
+        if (!ReferenceEquals(counted, Inbox.Result))
+            await Count();
     }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
@@ -79,10 +80,10 @@ public abstract class InboxComponent : LiveComponent
         return true;
     }
 
-    private void Moved() => _ = InvokeAsync(async () =>
+    private void Moved(bool isUndo) => _ = InvokeAsync(async () =>
     {
-        // Marks only move on: where all is read, all stays so.
-        if ((Unread == 0 && !isCounting) || Gone.IsCancellationRequested)
+        // Where all is read, only an undo changes anything.
+        if ((Unread == 0 && !isCounting && !isUndo) || Gone.IsCancellationRequested)
             return;
         hasMoved = true;
         try

@@ -10,10 +10,12 @@ namespace CalCities.Collab.Inbox;
 /// <summary>What of a member's inbox is read, and who on this host shows it: a mark made on one page is seen by the member's others at once.</summary>
 public sealed class InboxReader(IGrainFactory grains)
 {
-    private readonly ConcurrentDictionary<MemberId, ImmutableList<Action>> shown = new();
+    private readonly ConcurrentDictionary<MemberId, ImmutableList<Action<bool>>> shown = new();
 
-    /// <summary>Calls back when this member has read something, here or in a thread, until what is returned is disposed.</summary>
-    public IDisposable Watch(MemberId member, Action moved)
+    /// <summary>
+    /// Calls back when this member has read something, here or in a thread, until what is returned is disposed. True means an undo.
+    /// </summary>
+    public IDisposable Watch(MemberId member, Action<bool> moved)
     {
         shown.AddOrUpdate(member, _ => [moved], (_, others) => others.Add(moved));
         return new Shown(this, member, moved);
@@ -31,32 +33,41 @@ public sealed class InboxReader(IGrainFactory grains)
         return InboxEntry.Of(list, await marks, read);
     }
 
-    public async Task MarkRead(MemberId member, InboxEntry entry)
+    public Task<MarkChange> MarkRead(MemberId member, IEnumerable<InboxEntry> entries)
     {
-        await grains.GetGrain<IInboxGrain>(member.Value).MarkRead(entry.Newest.ReadKey, entry.Newest.Position);
-        Tell(member);
+        var newest = entries.Select(entry => entry.Newest).OrderBy(row => row.Position);
+        return Mark(member, new(0, InboxMarks.None.Things.SetItems(newest.Select(row => KeyValuePair.Create(row.ReadKey, row.Position)))));
     }
 
-    public async Task MarkAllRead(MemberId member, long position)
+    public Task<MarkChange> MarkAllRead(MemberId member, long position) => Mark(member, InboxMarks.None with { UpTo = position });
+
+    public async Task Undo(MemberId member, MarkChange change)
     {
-        await grains.GetGrain<IInboxGrain>(member.Value).MarkAllRead(position);
-        Tell(member);
+        await grains.GetGrain<IInboxGrain>(member.Value).Undo(change);
+        Tell(member, isUndo: true);
     }
 
     /// <summary>Says that a member's marks have moved elsewhere.</summary>
-    public void Tell(MemberId member)
+    public void Tell(MemberId member, bool isUndo = false)
     {
         foreach (var moved in shown.GetValueOrDefault(member, []))
-            moved();
+            moved(isUndo);
     }
 
-    private void Forget(MemberId member, Action moved)
+    private async Task<MarkChange> Mark(MemberId member, InboxMarks read)
+    {
+        var change = await grains.GetGrain<IInboxGrain>(member.Value).Mark(read);
+        Tell(member);
+        return change;
+    }
+
+    private void Forget(MemberId member, Action<bool> moved)
     {
         if (shown.AddOrUpdate(member, _ => [], (_, all) => all.Remove(moved)) is { IsEmpty: true } none)
             shown.TryRemove(KeyValuePair.Create(member, none));
     }
 
-    private sealed class Shown(InboxReader reader, MemberId member, Action moved) : IDisposable
+    private sealed class Shown(InboxReader reader, MemberId member, Action<bool> moved) : IDisposable
     {
         public void Dispose() => reader.Forget(member, moved);
     }

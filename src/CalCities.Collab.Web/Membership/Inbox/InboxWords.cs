@@ -19,26 +19,21 @@ internal static class InboxWords
     public static string Address(InboxEntry entry) => entry.Oldest.Notice.Address;
 
     /// <summary>A kind's name in the email settings.</summary>
-    public static string Of(InboxKind kind) => NamesOf(kind).Setting;
-
-    /// <summary>A kind's label under a notice.</summary>
-    public static string Chip(InboxKind kind) => NamesOf(kind).Label;
-
-    private static (string Setting, string Label) NamesOf(InboxKind kind) => kind switch
+    public static string Of(InboxKind kind) => kind switch
     {
-        InboxKind.Meetings => ("Invitations, agendas and meeting changes", "Meeting"),
-        InboxKind.Results => ("Results of votes in meetings", "Result"),
-        InboxKind.Mentions => ("Mentions, announcements and bills assigned to you", "For you"),
-        InboxKind.Replies => ("Replies to your posts", "Reply"),
-        InboxKind.Threads => ("Posts and discussions that you follow", "Discussion"),
-        InboxKind.Bills => ("Bills that you follow", "Bill"),
-        InboxKind.HearingResults => ("Hearing results of bills that you follow", "Hearing result"),
-        InboxKind.Alerts => ("Action alerts", "Action alert"),
-        InboxKind.Applications => ("Your applications", "Application"),
-        InboxKind.Outcomes => ("Outcomes of bills you worked on", "Outcome"),
-        InboxKind.Reviews => ("Reports and positions to review", "To review"),
-        InboxKind.Letters => ("Letters that are due soon", "Letter"),
-        InboxKind.Searches => ("Bills that match your saved searches", "Saved search"),
-        _ => ("Your seats", "Seat"),
+        InboxKind.Meetings => "Invitations, agendas and meeting changes",
+        InboxKind.Results => "Results of votes in meetings",
+        InboxKind.Mentions => "Mentions, announcements and bills assigned to you",
+        InboxKind.Replies => "Replies to your posts",
+        InboxKind.Threads => "Posts and discussions that you follow",
+        InboxKind.Bills => "Bills that you follow",
+        InboxKind.HearingResults => "Hearing results of bills that you follow",
+        InboxKind.Alerts => "Action alerts",
+        InboxKind.Applications => "Your applications",
+        InboxKind.Outcomes => "Outcomes of bills you worked on",
+        InboxKind.Reviews => "Reports and positions to review",
+        InboxKind.Letters => "Letters that are due soon",
+        InboxKind.Searches => "Bills that match your saved searches",
+        _ => "Your seats",
     };
 }

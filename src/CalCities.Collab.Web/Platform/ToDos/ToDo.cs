@@ -1,6 +1,7 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Today;
 
@@ -12,11 +13,17 @@ public sealed record ToDo(string Key, string Title, string Details, string Actio
     /// <summary>After this it can't be done, and isn't shown.</summary>
     public DateTimeOffset? Due { get; init; }
 
-    /// <summary>The record is wrong or missing until this is done, so it is listed first.</summary>
-    public bool HoldsUpRecord { get; init; }
+    /// <summary>True for a ballot, and where the record is wrong or missing until this is done.</summary>
+    public bool ComesFirst { get; init; }
 
     /// <summary>The bill whose position is shown beside it.</summary>
     public BillId? Bill { get; init; }
+
+    /// <summary>In the inbox it takes the place of the notices of these types that lead to the same page.</summary>
+    public IReadOnlyList<NoticeType> Replaces { get; init; } = [];
+
+    /// <summary>It asks for nothing, and is only worth a look.</summary>
+    public bool IsNews { get; init; }
 }
 
 /// <summary>
@@ -25,6 +32,9 @@ public sealed record ToDo(string Key, string Title, string Details, string Actio
 /// </summary>
 public interface IToDoSource
 {
+    /// <summary>True if it has only news, which Today doesn't show and so doesn't ask for.</summary>
+    bool HasOnlyNews => false;
+
     IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page);
 }
 

@@ -76,10 +76,13 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await SignIn(ojai);
         var other = Render<TodayPage>();
         await Shows(other, "[aria-labelledby=conversations] .empty", "Your groups have no discussions yet.");
-        Assert.Empty(other.FindAll(".to-dos"));
+        await Shows(other, ".queue .empty", "Nothing needs you right now.");
         await SignIn(davis);
         var today = Render<TodayPage>();
-        await Shows(today, ".to-dos b", "AB 9001: Street trees: grants");
+        await Shows(today, ".queue li b", "AB 9001: Street trees: grants");
+        var bell = Render<Inbox.Bell>();
+        await Shows(bell, ".bell .count", "1");
+        await Shows(Render<Inbox.InboxPage>(), ".queue li b", "AB 9001: Street trees: grants");
         var asked = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await asked.WaitForElementAsync(".choice button", Patience);
         Assert.Empty(asked.FindAll("table, #ask-what"));
@@ -88,7 +91,8 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await Shows(asked, ".choice [aria-pressed=true]", "Called");   // only once it is recorded
 
         await Shows(page, "tbody tr", "Sacramento Valley 1 0 1 0 0");
-        await Shows(today, ".to-dos");
+        await Shows(today, ".queue li", "This no longer needs you.");
+        await Shows(bell, ".bell", "Inbox");
     }
 
     [Fact, OwnHub]
@@ -115,13 +119,13 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await Act(staff, AlertId.Of(Bill), new AlertCommand.Call("Call your senator.", clock.GetUtcNow().AddDays(3), ["Davis"], [new(davis, "Sacramento Valley")]));
         await Hub.CaughtUp();
         await SignIn(davis);
-        await Shows(Render<TodayPage>(), ".to-dos b", "AB 9001: Street trees: grants");
+        await Shows(Render<TodayPage>(), ".queue li b", "AB 9001: Street trees: grants");
 
         clock.Later = TimeSpan.FromDays(4);
 
         var today = Render<TodayPage>();
         await Shows(today, "[aria-labelledby=conversations] .empty", "Your groups have no discussions yet.");
-        Assert.Empty(today.FindAll(".to-dos"));
+        await Shows(today, ".queue .empty", "Nothing needs you right now.");
     }
 
     [Fact]

@@ -93,15 +93,15 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await SignIn(davis);
         var page = Render<TodayPage>();
 
-        await Shows(page, ".item .small.muted", "▼ Oppose Letter to Assembly Local Government due tomorrow, 5:00 p.m.");
-        await Shows(page, ".item > a", "Draft letter: AB 9001: Street trees: grants");
-        Assert.Equal($"/letters/{Bill}?to=Committee%3ACX15", page.Find(".item > a").GetAttribute("href"));
+        await Shows(page, ".queue li .small.muted", "▼ Oppose Letter to Assembly Local Government due tomorrow, 5:00 p.m.");
+        await Shows(page, ".queue li a.btn", "Draft letter: AB 9001: Street trees: grants");
+        Assert.Equal($"/letters/{Bill}?to=Committee%3ACX15", page.Find(".queue li a.btn").GetAttribute("href"));
         await Send(davis, new LetterCommand.Begin(Committee, "City of Davis"));
-        await Shows(page, ".item > a", "Continue letter: AB 9001: Street trees: grants");
+        await Shows(page, ".queue li a.btn", "Continue letter: AB 9001: Street trees: grants");
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
-        await Shows(ofStaff, ".item > a", "Take one: 1 hearing on league positions has no reporter",
+        await Shows(ofStaff, ".queue li a.btn", "Take one: 1 hearing on league positions has no reporter",
             "Enter dates: The Legislature’s deadlines for 2027", "Open: The bills of 2027–28");
         await SignIn(davis);
         foreach (var command in new LetterCommand[]
@@ -110,7 +110,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
                      new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, Today),
                  })
             await Send(davis, command);
-        await Shows(page, ".to-dos");
+        await Shows(page, ".queue li a.btn");
     }
 
     [Fact, OwnHub]
@@ -128,7 +128,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Hear([.. others.Select(other => other.Id), Bill]);
         await SignIn(davis);
 
-        await Shows(Render<TodayPage>(), ".to-dos b", "AB 9001: Street trees: grants");
+        await Shows(Render<TodayPage>(), ".queue li b", "AB 9001: Street trees: grants");
     }
 
     [Fact, OwnHub]
@@ -137,14 +137,14 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Offer();
         await Hear(Bill);
         await SignIn(davis);
-        var card = Render<ToDoList>();
-        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
+        var card = NeedsYou();
+        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
 
         // The Legislature's sources call a committee differently.
         await Send(davis, new LetterCommand.Begin(Committee with { Name = "Assembly Committee on Local Government" }, "City of Davis"));
-        await Shows(card, ".item > a", "Continue letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Continue letter: AB 9001: Street trees: grants");
         await Position(Meetings.Position.Support);
-        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
 
         foreach (var command in new LetterCommand[]
                  {
@@ -152,12 +152,12 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
                      new LetterCommand.Authorise(2, new(AuthorityKind.Council, new(2025, 3, 4))), new LetterCommand.Finish(2), new LetterCommand.MarkSent(2, Today),
                  })
             await Send(davis, command);
-        await Shows(card, ".item");
+        await Shows(card, "li a.btn");
         await Position(Meetings.Position.Concerns);
-        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
 
         await Send(davis, new LetterCommand.StandApart(new(Meetings.Position.Neutral, "", ""), new(AuthorityKind.Council, new(2025, 3, 4))));
-        await Shows(card, ".item");
+        await Shows(card, "li a.btn");
     }
 
     [Fact]

@@ -61,8 +61,8 @@ public sealed class LivePagesTests(OneHub shared) : BunitContext, IClassFixture<
 
         var today = Render<TodayPage>();
 
-        await Shows(today, ".to-dos .item > a", "Read: Rate adjustments");
-        Assert.Equal("/threads/rates#post-one", today.Find(".to-dos .item > a").GetAttribute("href"));
+        await Shows(today, ".queue li a", "New: Mayor, Pacifica mentioned you in “Rate adjustments”.");
+        Assert.Equal("/threads/rates#post-one", today.Find(".queue li a").GetAttribute("href"));
         await Shows(today, "#conversations span", "1 new post");
         Assert.Equal(["Rate adjustments", "Ports"], today.FindAll(".threads b").Select(title => title.TextContent), StringComparer.Ordinal);
 

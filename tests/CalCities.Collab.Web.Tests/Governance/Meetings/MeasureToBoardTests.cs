@@ -35,7 +35,7 @@ public sealed class MeasureToBoardTests : PagesOnAHub
         await Send(staff, PositionId.Of(Item), new PositionCommand.TakeUnderPolicy(Oppose, "Local revenue"));
         await Send(staff, Item, new BillCommand.Renumber(Proposition));
         await SignIn(staff);
-        var list = Render<ToDoList>();
+        var list = NeedsYou();
         await Says("The position on Proposition 999");
         await Says("Staff took the position alone.");
 
@@ -43,6 +43,8 @@ public sealed class MeasureToBoardTests : PagesOnAHub
         await BoardVotesThreeToTwo();
         await Send(staff, Item, new BillCommand.Renumber(Proposition));
 
+        await Hub.CaughtUp();
+        list = NeedsYou();
         await Says("It was adopted 3–2, and needs at least two thirds of the members present.");
 
         Task Says(string text) => list.WaitForAssertionAsync(() => Assert.Contains(text, list.Markup, StringComparison.Ordinal), Patience);

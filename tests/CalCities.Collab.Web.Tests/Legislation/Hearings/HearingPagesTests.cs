@@ -175,7 +175,7 @@ public sealed class HearingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
         await SignIn(davis);
 
         clock.Later = California.At(monday.AddDays(-5), new TimeOnly(8, 0)) - TestClock.Now;
-        await Shows(Render<Collab.Today.ToDoList>(), ".to-dos b", "AB 9001: Street trees: grants");
+        await Shows(NeedsYou(), ".queue li b", "AB 9001: Street trees: grants");
     }
 
     [Fact, OwnHub]

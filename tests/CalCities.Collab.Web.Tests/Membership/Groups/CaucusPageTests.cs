@@ -38,24 +38,25 @@ public sealed class CaucusPageTests : PagesOnAHub
     [Fact]
     public async Task Whoever_asks_to_join_reads_the_caucuss_discussions_only_while_an_officers_approval_stands()
     {
-        var (page, inbox, toDos) = (Open(mayor, latino), As<InboxPage>(mayor), As<ToDoList>(vice));
+        var (page, inbox, toDos) = (Open(mayor, latino), As<InboxPage>(mayor), As<InboxPage>(vice));
         await Press(page, "Ask to join");
         await Press(page, "Withdraw my request");
         await Press(page, "Ask to join");
         await Shows(page, "header .chip", "Waiting for approval");
-        await Shows(toDos, "a[href='/groups/latino?tab=people']", "Review: Latino Caucus");
-        await Shows(As<InboxPage>(vice), "a[href$='tab=people'] b", "New: A request to join the Latino Caucus is waiting for your answer.");
+        await Queues(toDos, "a.btn[href='/groups/latino?tab=people']", "Review: Latino Caucus");
+        await Hub.CaughtUp();
+        await Shows(As<InboxPage>(vice), "a[href$='tab=people']", "Review: Latino Caucus");
         Assert.Empty(page.FindAll(Private));
 
         GoTo("tab=people");
         var officers = Open(vice, latino);
         await Press(officers, "Decline");
-        await Shows(inbox, Notices, "New: Your request to join the Latino Caucus was declined. Its officers can tell you more.");
-        await Shows(toDos, ".item");
+        await Queues(inbox, Notices, "New: Your request to join the Latino Caucus was declined. Its officers can tell you more.");
+        await Shows(toDos, ".queue li a.btn");
         await Shows(page, "header .chip", "Request declined");
 
         await Press(officers, "Approve instead");
-        await Shows(inbox, Notices, "New: You joined Latino as a member, so see what is coming up there.");
+        await Queues(inbox, Notices, "New: You joined Latino as a member, so see what is coming up there.");
         GoTo("tab=discussions");
         await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll(Private)), Patience);
 

@@ -43,8 +43,7 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
     {
         await SignIn(clerk);
         var page = Render<InboxPage>();
-        await Shows(page, "[aria-labelledby=notifications] .empty",
-            "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
+        await Shows(page, ".queue .empty", "Nothing yet. Follow a bill, group or discussion to get its updates here.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(Render<Bell>(), ".count");
     }
@@ -70,15 +69,15 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
 
         await SignIn(arcata);
         var page = Render<InboxPage>();
-        await Shows(page, Titles, "New: Mayor, Davis wrote to all of Environmental Quality: “Your numbers”.", $"New: {Joined}");
+        await Queues(page, Titles, "New: Mayor, Davis wrote to all of Environmental Quality: “Your numbers”.", $"New: {Joined}");
         await Send(davis, thread, new ThreadCommand.Withdraw(new("announcement")));
-        await Shows(page, Titles, $"New: {Joined}");
+        await Queues(page, Titles, $"New: {Joined}");
     }
 
     [Fact]
     public async Task A_long_inbox_counts_all_its_entries_and_sends_the_older_ones_when_asked()
     {
-        var titles = Enumerable.Range(1, InboxPage.ShownAtFirst).Select(number => $"topic-{number}").ToArray();
+        var titles = Enumerable.Range(1, Queue.ShownAtFirst).Select(number => $"topic-{number}").ToArray();
         foreach (var title in titles)
         {
             await Send(davis, new ThreadId(title), new ThreadCommand.Open(eq, null, title, Readers.GroupOnly));
@@ -89,11 +88,11 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await SignIn(arcata);
         var page = Render<InboxPage>();
         string[] newest = [.. titles.Reverse().Select(title => $"New: Mayor, Davis mentioned you in “{title}”.")];
-        await Shows(page, "h1", "Inbox: 26 new");
-        await Shows(page, Titles, newest);
+        await Shows(page, "#queue", "26 unread");
+        await Queues(page, Titles, newest);
 
-        await page.InvokeAsync(() => page.Find(".notices + .show-all").Click());
-        await Shows(page, Titles, [.. newest, $"New: {Joined}"]);
+        await page.InvokeAsync(() => page.Find(".show-all").Click());
+        await Queues(page, Titles, [.. newest, $"New: {Joined}"]);
     }
 
     [Fact]
@@ -106,7 +105,8 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await Hub.CaughtUp();
         await SignIn(arcata);
 
-        await Shows(Render<InboxPage>(), "ul[aria-label=Notifications] a[href^='/bills'] b + .line", "Street trees: grants.");
+        var line = await Render<InboxPage>().WaitForElementAsync("ul[aria-label=Notifications] a[href^='/bills'] + .small", Patience);
+        Assert.EndsWith(" · Street trees: grants", line.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -118,35 +118,92 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(page, Titles, "New: Mayor, Davis posted in “Rates”.", $"New: {Joined}");
+        await Queues(page, Titles, "New: Mayor, Davis posted in “Rates”.", $"New: {Joined}");
         await Shows(bell, ".bell .count", "2");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
 
         await Post("two", "Second");
         await Post("three", "Third @Mayor, Arcata", arcata);
 
-        await Shows(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
+        await Queues(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
         Assert.Equal([$"/threads/{Rates}#post-three", $"/threads/{Rates}#post-one", $"/groups/{eq}"],
             page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
         await Shows(bell, ".bell .count", "2");
         Assert.Equal("Inbox, 2 new", bell.Find(".bell").GetAttribute("aria-label"));
-        await Shows(page, "h1", "Inbox: 2 new");
+        await Shows(page, "#queue", "2 unread");
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
         await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(4));
         Services.GetRequiredService<InboxReader>().Tell(arcata);
-        await Shows(page, Titles, $"New: {Mentioned}", TwoPosts, $"New: {Joined}");
+        await Queues(page, Titles, $"New: {Mentioned}", TwoPosts, $"New: {Joined}");
         await Shows(bell, ".bell .count", "2");
-        await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis']").Click());
+        await page.InvokeAsync(() => page.Find("button[aria-label^='Dismiss: Mayor, Davis']").Click());
         await Shows(bell, ".bell .count", "1");
-        await page.InvokeAsync(() => page.Find("header button").Click());
+        await page.InvokeAsync(() => page.Find(".mark-all").Click());
         await Shows(bell, ".bell", "Inbox");
-        await Shows(page, "h1", "Inbox");
+        await Shows(page, "#queue", "All read");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
-        await Shows(page, Titles, Mentioned, TwoPosts, Joined);
+        await Queues(page, Titles, TwoPosts, Joined);
 
         await Post("four", "Fourth");
         await Shows(bell, ".bell .count, [role=status]", "1", "There is something new in your inbox.");
+    }
+
+    [Fact]
+    public async Task What_arrives_waits_behind_a_button_and_is_not_marked_with_the_rest()
+    {
+        await Hub.CaughtUp();
+        await SignIn(arcata);
+        var (page, bell) = (Render<InboxPage>(), Render<Bell>());
+        await Shows(page, Titles, $"New: {Joined}");
+
+        await Post("one", "Ask @Mayor, Arcata", arcata);
+        await Shows(page, "button[value=arrivals]", "Show 1 new");
+        await page.InvokeAsync(() => page.Find(".mark-all").ClickAsync(new()));
+
+        await Shows(page, Titles, Joined);
+        await Shows(bell, ".bell .count", "1");
+        await Queues(page, Titles, $"New: {Mentioned}", Joined);
+    }
+
+    [Theory, InlineData(".mark-all"), InlineData(".queue li button")]
+    public async Task Dismissing_and_marking_all_are_undone_by_the_same_button(string button)
+    {
+        await Hub.CaughtUp();
+        await SignIn(arcata);
+        var (page, bell) = (Render<InboxPage>(), Render<Bell>());
+        await Shows(page, Titles, $"New: {Joined}");
+        await page.InvokeAsync(() => page.Find(button).ClickAsync(new()));
+        await Shows(bell, ".bell", "Inbox");
+        await Shows(page, button, "Undo");
+
+        await page.InvokeAsync(() => page.Find(button).ClickAsync(new()));
+
+        await Shows(bell, ".bell .count", "1");
+        await Shows(page, Titles, $"New: {Joined}");
+    }
+
+    [Fact]
+    public async Task A_filter_shows_and_marks_only_its_own_rows()
+    {
+        await Post("one", "Ask @Mayor, Arcata", arcata);
+        await Hub.CaughtUp();
+        await SignIn(arcata);
+        foreach (var filter in new[] { "bills", "meetings" })
+        {
+            GoTo($"show={filter}");
+            await Queues(Render<InboxPage>(), Titles);
+        }
+
+        await Shows(NeedsYou(), Titles, $"New: {Mentioned}");
+        GoTo("show=discussions");
+        var page = Render<InboxPage>();
+        await Shows(page, Titles, $"New: {Mentioned}");
+        await page.InvokeAsync(() => page.Find(".mark-all").ClickAsync(new()));
+
+        GoTo("show=all");
+        await Shows(page, Titles, Mentioned, $"New: {Joined}");
+        await Queues(NeedsYou(), Titles);
     }
 
     [Fact]
@@ -157,7 +214,7 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
         await Shows(bell, ".bell .count", "2");
-        await Shows(page, "h1", "Inbox: 2 new");
+        await Shows(page, "#queue", "2 unread");
         await page.InvokeAsync(() => page.Find("ul[aria-label=Notifications] a").Click());
         await Shows(bell, ".bell .count", "1");
     }
@@ -171,11 +228,12 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await Hub.CaughtUp();
         await SignIn(arcata);
         var page = Render<InboxPage>();
-        await Shows(page, "h1", "Inbox: 2 new");
+        await Shows(page, "#queue", "2 unread");
 
-        await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentioned']").Click());
+        await page.InvokeAsync(() => page.Find("button[aria-label^='Dismiss: Mayor, Davis mentioned']").Click());
 
-        await Shows(page, Titles,
+        await Shows(page, ".note", "Dismissed.");
+        await Queues(Render<InboxPage>(), Titles,
             Mentioned, "New: Mayor, Davis replied to you in “Rates”.", $"New: {Joined}");
     }
 
@@ -190,7 +248,7 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
 
         await Do(eq, new GroupCommand.VacateSeat(arcata));
 
-        await Shows(page, Titles,
+        await Queues(page, Titles,
             "New: Your seat in Environmental Quality has ended, but you can still follow the group.", $"New: {Joined}");
         await Shows(bell, ".bell .count", "2");
         Assert.DoesNotContain("Between us", page.Markup, StringComparison.Ordinal);
@@ -208,7 +266,9 @@ public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassF
         await SignIn(arcata);
         var page = Render<InboxPage>();
 
-        await Shows(page, "li:first-child .excerpt", "Environmental Quality, Jun 3, 2036, 10:30 a.m. Pacific time: 1 item");
+        var line = await page.WaitForElementAsync(".queue li:first-child .small", Patience);
+        Assert.EndsWith(" · Environmental Quality, Jun 3, 2036, 10:30 a.m. Pacific time: 1 item",
+            line.TextContent, StringComparison.Ordinal);
         Assert.Equal("/meetings/june", page.Find("ul[aria-label=Notifications] a").GetAttribute("href"));
     }
 

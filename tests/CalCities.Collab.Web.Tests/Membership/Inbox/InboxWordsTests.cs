@@ -3,7 +3,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Inbox;
 
@@ -17,11 +16,9 @@ public sealed class InboxWordsTests : BunitContext
     [Fact]
     public void Each_change_of_a_bill_stays_readable_on_the_page()
     {
-        Services.AddSingleton(TestClock.Shared);
-        var item = Render<InboxItem>(parameters => parameters.Add(p => p.Entry, Changes).Add(p => p.OnRead, _ => { }));
+        var item = Render<QueueItem>(given => given.Add(p => p.Row, new QueueRow(null, [Changes])).Add(p => p.Details, ["", "May 1"]));
 
-        Assert.Equal("New: AB 831: 2 updates", item.Find("b").TextContent);
-        Assert.Equal(["AB 831 passed.", "The hearing on AB 831 was canceled."],
+        Assert.Equal(["New: AB 831 passed.", "The hearing on AB 831 was canceled."],
             item.FindAll("a > :first-child").Select(line => line.TextContent));
     }
 

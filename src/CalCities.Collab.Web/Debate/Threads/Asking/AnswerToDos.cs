@@ -26,6 +26,7 @@ internal sealed class AnswerToDos(InboxQueries inbox, TimeProvider clock) : IToD
                 $"Answer a {question.Noun()} by {California.Date(request.Due)}", "Answer", question.AddressIn(id))
             {
                 Due = California.EndOf(request.Due).AddTicks(-1),
+                Replaces = [AskingNotices.Requested],
             };
         }
     }

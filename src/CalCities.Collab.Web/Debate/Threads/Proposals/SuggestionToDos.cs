@@ -24,7 +24,10 @@ internal sealed class SuggestionToDos(InboxQueries inbox) : IToDoSource
                 if (proposal.Suggestions.RemoveAll(suggestion => suggestion.State != SuggestionState.Open) is not [.., var last] open)
                     continue;
                 yield return new($"suggestion/{id}/{proposal.Number}/{last.Number}", head.Title,
-                    $"{Plural.Of(open.Length, "suggested change")} to your motion", "Review", $"/threads/{id}#motion-{proposal.Number}");
+                    $"{Plural.Of(open.Length, "suggested change")} to your motion", "Review", $"/threads/{id}#motion-{proposal.Number}")
+                {
+                    Replaces = [ProposalNotices.Changed],
+                };
             }
         }
     }

@@ -19,7 +19,11 @@ internal sealed class InvitationToDos(MeetingQueries meetings, TimeProvider cloc
                 || plan.AnswerOf(viewer.Member) != Rsvp.Undecided)
                 continue;
             var key = FormattableString.Invariant($"invitation/{row.Meeting}/{plan.Starts.UtcTicks}");
-            yield return new(key, plan.Title, "Are you coming?", "Answer", $"/meetings/{row.Meeting}#regrets") { Due = plan.Starts };
+            yield return new(key, plan.Title, "Are you coming?", "Answer", $"/meetings/{row.Meeting}#regrets")
+            {
+                Due = plan.Starts,
+                Replaces = [InvitationNotices.AskedToAnswer],
+            };
         }
     }
 }

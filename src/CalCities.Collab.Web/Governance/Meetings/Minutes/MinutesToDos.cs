@@ -27,7 +27,8 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
             yield return new($"paper/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
                 $"{record.EnteredBy()} entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper")
             {
-                HoldsUpRecord = true,
+                Replaces = [LateRecordNotices.ToConfirm],
+                ComesFirst = true,
             };
         }
 
@@ -39,7 +40,8 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
             yield return new($"correction/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
                 "Its record has one or more corrections to confirm or decline.", "Read", $"/meetings/{row.Meeting}/correct")
             {
-                HoldsUpRecord = true,
+                Replaces = [FactNotices.ToConfirm],
+                ComesFirst = true,
             };
         }
     }

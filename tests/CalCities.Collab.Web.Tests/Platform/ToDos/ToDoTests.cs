@@ -3,6 +3,7 @@ using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -10,13 +11,14 @@ using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Today;
 
 /// <summary>Each to-do comes and goes on a list that stays open.</summary>
-public sealed class ToDoListTests : PagesOnAHub
+public sealed class ToDoTests : PagesOnAHub
 {
-    private const string Links = ".item > a";
+    private const string Links = "li a.btn";
 
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly ElectionId Officers = new("officers");
@@ -47,25 +49,26 @@ public sealed class ToDoListTests : PagesOnAHub
         var (nominee, officer, outsider) = (await ListOf(davis), await ListOf(staff), await ListOf(await Hub.Join("x", "Mayor", "Weed")));
 
         await As(ojai, Officers, new ElectionCommand.Nominate(0, davis, false));
-        await Shows(nominee, Links, "Answer: Officers");
+        await Queues(nominee, Links, "Answer: Officers");
         await As(davis, Officers, new ElectionCommand.Accept(1, ""));
-        await Shows(nominee, Links);
+        await Queues(nominee, Links);
 
         await As(staff, Officers, new ElectionCommand.Open(1, TestClock.Now.AddDays(3), []));
-        await Shows(nominee, Links, "Vote: Officers");
+        await Queues(nominee, Links, "Vote: Officers");
         await As(davis, Officers, new ElectionCommand.Cast(1, [[1]], null));
-        await Shows(nominee, Links);
-        await Shows(await ListOf(ojai), Links, "Vote: Officers");
+        await Queues(nominee, Links);
+        await Queues(await ListOf(ojai), Links, "Vote: Officers");
+        Assert.Equal((true, false), (await HasRead(davis), await HasRead(ojai)));
         Assert.Empty(officer.FindAll(Links).Concat(outsider.FindAll(Links)));
 
         await As(ojai, Officers, new ElectionCommand.Cast(1, [[1]], null));
         await As(chair, Officers, new ElectionCommand.Cast(1, [[1]], null));
         await As(staff, Officers, new ElectionCommand.Close(1));
-        await Shows(officer, Links, "Declare: Officers");
-        await Shows(nominee, Links);
+        await Queues(officer, Links, "Declare: Officers");
+        await Queues(nominee, Links);
         await Hub.CaughtUp();
         await As(staff, Officers, new ElectionCommand.Declare(1));
-        await Shows(officer, Links);
+        await Queues(officer, Links);
     }
 
     [Fact]
@@ -96,12 +99,12 @@ public sealed class ToDoListTests : PagesOnAHub
         await As(staff, Officers, new ElectionCommand.Close(1));
 
         var first = await ListOf(ojai);
-        await Shows(first, Links, "Count: Officers");
-        await Shows(await ListOf(davis), Links);
+        await Queues(first, Links, "Count: Officers");
+        await Queues(await ListOf(davis), Links);
 
         await As(ojai, Officers, new ElectionCommand.EnterShare(1, 0, keys[0].Decrypt(BeleniosElection.Read(election).Sum(ballots))));
-        await Shows(first, Links);
-        await Shows(await ListOf(inspectors[1]), Links, "Count: Officers");
+        await Queues(first, Links);
+        await Queues(await ListOf(inspectors[1]), Links, "Count: Officers");
     }
 
     [Fact, Everyday]
@@ -115,24 +118,24 @@ public sealed class ToDoListTests : PagesOnAHub
 
         await As(davis, Bins, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Buy green bins"), ""));
         await As(staff, ReferralId.Of(Bill), new ReferralCommand.Ask([caucus], California.Day(TestClock.Now).AddDays(5)));
-        await Shows(list, Links, View, Review);
-        await Shows(await ListOf(davis), Links);
+        await Queues(list, Links, View, Review);
+        await Queues(await ListOf(davis), Links);
 
         await list.InvokeAsync(() => list.Find("[aria-label='Dismiss: Bins']").ClickAsync());
         var later = await ListOf(chair);
-        await Shows(later, Links, View);
+        await Queues(later, Links, View);
         await later.InvokeAsync(() => later.Find("details button").ClickAsync());
-        await Shows(await ListOf(chair), Links, View, Review);
+        await Queues(await ListOf(chair), Links, View, Review);
 
         await later.InvokeAsync(() => later.Find("[aria-label='Dismiss: Bins']").ClickAsync());
         await As(ojai, Bins, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Buy blue bins"), ""));
-        await Shows(later, Links, View, Review);
+        await Queues(later, Links, View, Review);
 
         await As(chair, Bins, new ThreadCommand.DeclineChange(1, 1));
         await As(chair, Bins, new ThreadCommand.DeclineChange(1, 2));
         var print = SomeBills.After(SomeBills.Observed).Prints[0].Id;
         await As(chair, ReferralId.Of(Bill), new ReferralCommand.SendView(caucus, ViewStance.For, "Shade.", print, null, 0, false));
-        await Shows(later, ".item");
+        await Queues(later, Links);
     }
 
     [Fact]
@@ -153,19 +156,25 @@ public sealed class ToDoListTests : PagesOnAHub
         var approval = new MeetingCommand.ApproveMinutes(new("june"), 1, caucus, "June", TestClock.Now) { AsCorrected = true };
         Assert.IsType<Outcome.Recorded>(await Hub.Grains.GetGrain<IMeetingGrain>(may.Value).Execute(new("approve"), approval, By.Rule, []));
 
-        await Shows(list, Links, $"Finish: Minutes of May, {California.Date(TestClock.Now)}");
-        await Shows(await ListOf(davis), Links);
+        await Queues(list, Links, $"Finish: Minutes of May, {California.Date(TestClock.Now)}");
+        await Queues(await ListOf(davis), Links);
         await As(clerk, may, new MeetingCommand.FinishCorrections());
-        await Shows(list, Links);
+        await Queues(list, Links);
     }
 
+    /// <summary>Whether the call to vote counts as read, on the bell and for email.</summary>
+    private async Task<bool> HasRead(MemberId member) => InboxMarks.None.HasRead(
+        (await Services.GetRequiredService<InboxQueries>().Of(member)).Rows.Single(row => row.Type == ElectionNotices.Opened),
+        new Dictionary<ThreadId, Versions>());
+
     /// <summary>Returns once it has read all of its sources, and keeps this member while others sign in.</summary>
-    private async Task<IRenderedComponent<ToDoList>> ListOf(MemberId member)
+    private async Task<IRenderedComponent<Queue>> ListOf(MemberId member)
     {
         await Hub.CaughtUp();
         var user = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, member.Value)], "test"));
-        var list = Render<ToDoList>(p => p.AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
-        await list.WaitForStateAsync(() => list.RenderCount > 1, Patience);
+        var list = Render<Queue>(p => p.Add(queue => queue.Filter, QueueFilter.NeedsYou)
+            .AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
+        await Shows(list, ".skeleton");
         return list;
     }
 
