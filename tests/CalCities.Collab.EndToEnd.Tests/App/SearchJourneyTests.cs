@@ -15,7 +15,9 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         var (page, about) = (member.Page, member.Page.Locator("#results"));
         var box = page.GetByRole(AriaRole.Combobox, new() { Name = "Search the hub" });
 
-        await box.FillAsync("sb594");
+        await page.Keyboard.PressAsync("/");
+        await Expect(page.GetByRole(AriaRole.Option).First).ToContainTextAsync("Start a discussion");
+        await page.Keyboard.TypeAsync("sb59");
         await Expect(page.GetByRole(AriaRole.Listbox).GetByRole(AriaRole.Option).First).ToContainTextAsync("SB 594");
         await box.PressAsync("ArrowDown");
         await Expect(box).ToHaveAttributeAsync("aria-activedescendant", "suggestion-0");
@@ -32,6 +34,9 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         await page.Locator("main a[href*='#post-']:has(mark:text('landfill'))").First.PressAsync("Enter");
         await page.ArrivesAt("/threads/[^/]+#post-");
         await member.Loaded();
+
+        await page.Keyboard.PressAsync("Control+k");
+        await Expect(page.GetByRole(AriaRole.Option).First).ToHaveTextAsync("SB 594: Waste discharge permits: landfillsRecent");
 
         await page.GotoAsync("/search?q=%22debris+removal,+shelter%22");
         await Expect(page.Locator("main a[href='/conferences/annual/1']")).ToContainTextAsync("Resolution 1");

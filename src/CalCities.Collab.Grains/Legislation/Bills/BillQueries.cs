@@ -204,6 +204,20 @@ public sealed class BillQueries(IHubDatabase database)
         ];
     }
 
+    /// <summary>The current session's bills whose numbers begin with the typed one: "sb 59" gives SB 59, SB 590 and so on.</summary>
+    public async Task<ImmutableArray<BillRow>> NumberedFrom(string typed, int count, CancellationToken cancel = default)
+    {
+        if (BillSpelling.Whole(typed) is not { } spelled || await Sessions(cancel) is not [var years, ..])
+            return [];
+        var values = new { years, measure = spelled.Measure ?? "", start = FormattableString.Invariant($"{spelled.Number}%"), count };
+        var rows = await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
+            $"""
+            {Select} where years = @years and (measure = @measure or @measure = '') and cast(number as text) like @start
+            order by number, measure, session limit @count
+            """, values, cancellationToken: cancel)), cancel);
+        return [.. rows.Select(row => row.ToBillRow())];
+    }
+
     /// <summary>These bills, in the order of their numbers; those that the hub doesn't know are left out.</summary>
     public async Task<ImmutableArray<BillRow>> Named(IReadOnlyCollection<BillId> ids, CancellationToken cancel = default)
     {

@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Help;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
@@ -6,7 +7,7 @@ namespace CalCities.Collab.Search;
 
 internal sealed record PageMatch(string Address, string Title, string Detail);
 
-/// <summary>The hub's pages and the manual's sections whose names have all the typed words. They are too few for an index.</summary>
+/// <summary>The pages, actions, groups and help sections whose names have all the typed words. They are too few for an index.</summary>
 internal static class PageMatches
 {
     private static readonly PageMatch[] HelpSections =
@@ -20,15 +21,15 @@ internal static class PageMatches
     private static IEnumerable<ManualPage> HelpPages =>
         Manual.Pages.Values.Where(page => page.Name != ManualPage.OfDemonstration).OrderBy(page => page.Name, StringComparer.Ordinal);
 
-    /// <summary>Pages first, those that match by name before those that match by description.</summary>
-    public static IEnumerable<PageMatch> For(Standing standing, string? typed)
+    /// <summary>Matches by name come before those by description, and help comes last.</summary>
+    public static IEnumerable<PageMatch> For(Standing standing, IEnumerable<GroupRow> groups, string? typed)
     {
         var words = Analyzer.Words(string.Concat((typed ?? "").Take(SearchQuery.MaxLength)));
         if (words.Count == 0)
             return [];
-        return HubPlace.For(standing).Where(place => Has($"{place.Name} {place.About}")).OrderBy(place => !Has(place.Name))
-            .Select(place => new PageMatch(place.Path, place.Name, $"Page · {place.About}"))
-            .Concat(HelpSections.Where(section => Has(section.Title)));
+        var places = HubPlace.For(standing).Where(place => Has($"{place.Name} {place.About}")).ToLookup(place => Has(place.Name), Of);
+        var named = groups.Where(group => Has($"{group.Name} {GroupWords.Of(group.Kind)}")).Select(Of);
+        return [.. places[true], .. named, .. places[false], .. HelpSections.Where(section => Has(section.Title))];
 
         bool Has(string text)
         {
@@ -36,4 +37,9 @@ internal static class PageMatches
             return words.All(word => own.Any(one => one.Stem == word.Stem || one.Plain.StartsWith(word.Plain, StringComparison.Ordinal)));
         }
     }
+
+    public static PageMatch Of(HubPlace place) =>
+        new(place.Path, place.Name, $"{(place.Kind == PlaceKind.Action ? "Action" : "Page")} · {place.About}");
+
+    private static PageMatch Of(GroupRow group) => new($"/groups/{group.Group}", group.Name, $"Group · {GroupWords.Heading(group.Kind)}");
 }

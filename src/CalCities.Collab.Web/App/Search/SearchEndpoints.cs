@@ -2,23 +2,18 @@ using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Search;
 
-/// <summary>What the search box suggests while someone types (suggestions.js).</summary>
+/// <summary>What the search box suggests (suggestions.js).</summary>
 internal static class SearchEndpoints
 {
-    private const int MaxPages = 2;
-
     public static void MapSearch(this WebApplication app) =>
-        app.MapGet("/search/suggestions", async (HttpContext http, SearchQueries queries, string? q) =>
+        app.MapGet("/search/suggestions", async (HttpContext http, string? q, string? recent) =>
         {
-            if (await http.Viewer() is not { } viewer)
+            if (await http.Viewer() is not { Standing: var reader })
                 return Results.NotFound();
             http.Response.Headers.CacheControl = "no-store";
-            var hits = await queries.Suggest(viewer.Standing, q, http.RequestAborted);
-            var pages = PageMatches.For(viewer.Standing, q).Take(MaxPages);
-            return Results.Json(pages.Concat(hits.Select(hit => new PageMatch(hit.Address, SearchWords.Plain(hit.Title), Detail(hit)))));
+            var suggestions = ActivatorUtilities.CreateInstance<Suggestions>(http.RequestServices);
+            return Results.Json(string.IsNullOrWhiteSpace(q)
+                ? await suggestions.BeforeTyping(reader, recent ?? "", http.RequestAborted)
+                : await suggestions.For(reader, q, http.RequestAborted));
         }).ExcludeFromDescription();
-
-    private static string Detail(SearchHit hit) => SearchWords.Plain(hit.Byline) is { Length: > 0 } byline
-        ? $"{SearchWords.One(hit.Kind)} · {byline}"
-        : SearchWords.One(hit.Kind);
 }

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Search;
 /// <summary>The results of a search, for what this person may read at this moment. All of its state is its address.</summary>
 public sealed partial class SearchPage
 {
-    private const int MaxPageMatches = 4;
+    private const int MaxPageMatches = 6;
 
     private static readonly (string Key, string Name, int Days)[] Periods =
         [("", "Any time", 0), ("week", "Past week", 7), ("month", "Past month", 31), ("year", "Past year", 366)];
@@ -17,6 +17,7 @@ public sealed partial class SearchPage
     private List<PageMatch> pages = [];
 
     [Inject] private SearchQueries Queries { get; set; } = null!;
+    [Inject] private Groups.GroupQueries Groups { get; set; } = null!;
 
     /// <summary>Links repeat it, so it is cut where search would cut it; one more character lets search say so.</summary>
     private string Text => string.Concat(Asked("q").Trim().Take(SearchQuery.MaxLength + 1));
@@ -62,7 +63,7 @@ public sealed partial class SearchPage
         };
         results = await Queries.Find(Viewer.Standing, request, Http.RequestAborted);
         if (Kind is null && days == 0)
-            pages = [.. PageMatches.For(Viewer.Standing, Text).Take(MaxPageMatches)];
+            pages = [.. PageMatches.For(Viewer.Standing, await Groups.All(), Text).Take(MaxPageMatches)];
     }
 
     private static int Pages(SearchGroup group) => (group.Count + SearchQueries.PageSize - 1) / SearchQueries.PageSize;

@@ -1,6 +1,8 @@
-// Suggests results under the top bar's search box. Enter without a chosen one searches for what was typed.
+// Suggests results under the search box, and recent pages while it is empty. Enter without a chosen one searches for what was typed.
 // It looks the box up at every event, since a live page draws it a second time.
-const pause = 120, shortest = 2;
+import { recentPages } from './places.js';
+
+const pause = 120;
 const box = () => document.querySelector('#find:focus') ?? document.getElementById('find');
 const listOf = input => input.form.querySelector('[role="listbox"]');
 let waiting, asking;
@@ -37,7 +39,8 @@ function close(input) {
 async function ask() {
     asking = new AbortController();
     try {
-        const answer = await fetch(`/search/suggestions?q=${encodeURIComponent(box().value.slice(0, 200))}`, { signal: asking.signal });
+        const q = box().value.trimStart().slice(0, 200), query = new URLSearchParams(q ? { q } : { recent: recentPages().join(' ') });
+        const answer = await fetch(`/search/suggestions?${query}`, { signal: asking.signal });
         const suggestions = answer.ok ? await answer.json() : [];
         if (box() === document.activeElement) show(box(), suggestions);
     } catch {
@@ -46,7 +49,7 @@ async function ask() {
 }
 
 function typed(input) {
-    if (input.value.trim().length < shortest) return close(input);
+    if (input.value.trim().length === 1) return close(input);
     cancel();
     choose(input, null);
     waiting = setTimeout(ask, pause);
@@ -80,6 +83,7 @@ function pressed(event) {
 const inBox = listener => event => { if (event.target.id === 'find') listener(event); };
 const optionAt = event => event.target.closest?.('#suggestions [role="option"]');
 addEventListener('input', inBox(({ target }) => typed(target)));
+addEventListener('focusin', inBox(({ target }) => typed(target)));
 addEventListener('keydown', inBox(pressed));
 addEventListener('focusout', inBox(({ target }) => close(target)));
 addEventListener('pointerdown', event => { if (optionAt(event)) cancel(); });

@@ -6,13 +6,29 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Shell;
 
-/// <summary>The lists of places, in the order of the page More.</summary>
+/// <summary>Where a place is listed. Search finds all of them.</summary>
 public enum PlaceKind
 {
+    /// <summary>The side bar, and a phone's tabs.</summary>
     Main,
+
+    /// <summary>More.</summary>
     League,
+
+    /// <summary>More, and Your account.</summary>
+    Personal,
+
+    /// <summary>Your account.</summary>
     Account,
+
+    /// <summary>More, for staff.</summary>
     Staff,
+
+    /// <summary>Linked from the pages where it is used.</summary>
+    Unlisted,
+
+    /// <summary>Something to do, with a button on its own page.</summary>
+    Action,
 }
 
 /// <summary>A page that one can go to from anywhere. The side bar, the tabs, More, Your account and search all read this table.</summary>
@@ -21,54 +37,67 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
 {
     public static ImmutableArray<HubPlace> All { get; } =
     [
-        new(PlaceKind.Main, "Today", "/", "What is live, to do and new") { Icon = "today", IsTab = true },
-        new(PlaceKind.Main, "Discussions", "/threads", "Unread, in my groups, and all") { Icon = "thread", IsTab = true },
-        new(PlaceKind.Main, "Bills", "/bills", "My bills, lists, saved searches and positions") { Icon = "bill", IsTab = true },
+        new(PlaceKind.Main, "Today", "/", "What is live, what needs you, and what is next") { Icon = "today" },
+        new(PlaceKind.Main, "Discussions", "/threads", "Unread, in my groups, and all") { Icon = "thread" },
+        new(PlaceKind.Main, "Bills", "/bills", "My bills, lists, saved searches and positions") { Icon = "bill" },
         new(PlaceKind.Main, "Hearings", "/hearings", "Live and upcoming in the Legislature") { Icon = "gavel" },
-        new(PlaceKind.Main, "Meetings", "/meetings", "Calendar, agendas and minutes") { Icon = "calendar", IsTab = true },
-        new(PlaceKind.Main, "Advocacy", "/letters", "Your city’s letters, calls and legislators") { Icon = "send" },
+        new(PlaceKind.Main, "Meetings", "/meetings", "Calendar, agendas and minutes") { Icon = "calendar" },
 
-        new(PlaceKind.League, "Groups", "/groups", "Committees, divisions, departments and caucuses") { IsInSideBar = true },
+        new(PlaceKind.League, "Groups", "/groups", "Join a caucus, division or department") { IsInSideBar = true },
+        new(PlaceKind.League, "Letters", "/letters", "Your city’s letters on bills, and samples") { IsInSideBar = true },
         new(PlaceKind.League, "Directory", "/directory", "People and cities") { IsInSideBar = true },
-        new(PlaceKind.League, "Briefings", "/briefings", "Webinars, recordings and certificates") { IsInSideBar = true },
-        new(PlaceKind.League, "Library", "/library", "Bylaws and policies") { IsInSideBar = true },
         new(PlaceKind.League, "Legislators", "/legislators", "Offices, committees and voting records"),
-        new(PlaceKind.League, "Deadlines", "/deadlines", "The Legislature’s calendar and recesses"),
+        new(PlaceKind.League, "Briefings", "/briefings", "Webinars, recordings and certificates"),
+        new(PlaceKind.League, "Library", "/library", "Bylaws and policies"),
         new(PlaceKind.League, "Resolutions", "/resolutions", "For the annual conference"),
-        new(PlaceKind.League, "Ledger of results", "/ledger", "Signed votes and elections, and receipts"),
         new(PlaceKind.League, "News", "/news", "The league’s announcements"),
-        new(PlaceKind.League, "Magazine", "/magazine", "Articles by month"),
-        new(PlaceKind.League, "Priorities", "/priorities", "What the league works for this year"),
-        new(PlaceKind.League, "Our positions", "/positions", "Where the league stands on bills"),
-        new(PlaceKind.League, "Wins", "/delivers", "What the league has achieved"),
-        new(PlaceKind.League, "Get involved", "/welcome", "The league’s public pages"),
+        new(PlaceKind.League, "About the league", "/welcome", "Its priorities, wins and magazine"),
         new(PlaceKind.League, "Who to ask", "/contact", "Contact league staff"),
-        new(PlaceKind.League, "Help", "/help", "The manual"),
-        new(PlaceKind.League, "Privacy", "/privacy", "What is recorded, and who can read it"),
-        new(PlaceKind.League, "Accessibility", "/accessibility", "Support for people with disabilities"),
 
-        new(PlaceKind.Account, "Your account", "/me", "Profile, contact details, passkeys and sessions"),
-        new(PlaceKind.Account, "My posts", "/me/posts", "What you wrote in discussions"),
-        new(PlaceKind.Account, "Your votes", "/me/votes", "How you voted in meetings"),
-        new(PlaceKind.Account, "Letterhead", "/letterhead", "The picture and return address on letters")
-        {
-            IsFor = standing => Letters.LetterRights.SenderOf(standing) is not null,
-        },
-        new(PlaceKind.Account, "Email settings", "/me/notices", "Which emails you get, and your assistant"),
-        new(PlaceKind.Account, "Notifications on your devices", "/me/devices", "Push alerts on your phone"),
-        new(PlaceKind.Account, "Calendar and feeds", "/me/feeds", "Subscribe in Outlook, Google or Apple Calendar"),
-        new(PlaceKind.Account, "Your applications", "/apply", "Apply for a seat on a committee"),
-        new(PlaceKind.Account, "Appointments you make", "/appointments", "Fill seats on committees")
+        new(PlaceKind.Personal, "Your account", "/me", "Contact details, sign-in, calendar and phone"),
+        new(PlaceKind.Personal, "Email settings", "/me/notices", "Which emails you get, and your assistant"),
+        new(PlaceKind.Personal, "Your votes", "/me/votes", "How you voted in meetings"),
+        new(PlaceKind.Personal, "Apply for a seat", "/apply", "Your applications to committees"),
+        new(PlaceKind.Personal, "Appointments you make", "/appointments", "Fill seats on committees")
         {
             IsFor = standing => standing.Seats.Any(seat => seat.Role == Role.Chair),
         },
-        new(PlaceKind.Account, "Give a member a code", "/codes", "Sign someone in at the meeting")
+        new(PlaceKind.Personal, "Give a member a code", "/codes", "Sign someone in at the meeting")
         {
             IsFor = standing => AccountRights.GiveCode.Allows(AccountRights.Anywhere(standing)),
         },
+
+        new(PlaceKind.Account, "Notifications on your devices", "/me/devices", "Push alerts on your phone"),
+        new(PlaceKind.Account, "Calendar and feeds", "/me/feeds", "Subscribe in Outlook, Google or Apple Calendar"),
         new(PlaceKind.Account, "Roadmap for new members", "/roadmap", "First steps"),
         new(PlaceKind.Account, "Download your record", "/me/record", "What you wrote and did here"),
+        new(PlaceKind.Account, "Ledger of results", "/ledger", "Signed votes and elections, and receipts"),
         new(PlaceKind.Account, "Tokens for programs", "/me/tokens", "Access to the API"),
+
+        new(PlaceKind.Unlisted, "Inbox", "/inbox", "What needs you, and notices"),
+        new(PlaceKind.Unlisted, "My discussions", "/threads?show=mine", "My posts, and where I was mentioned"),
+        new(PlaceKind.Unlisted, "Saved searches", "/search/saved", "Hear of new bills on a subject"),
+        new(PlaceKind.Unlisted, "Deadlines", "/deadlines", "The Legislature’s calendar and recesses"),
+        new(PlaceKind.Unlisted, "Letterhead", "/letterhead", "The picture and return address on letters") { IsFor = SendsLetters },
+        new(PlaceKind.Unlisted, "Magazine", "/magazine", "Articles by month"),
+        new(PlaceKind.Unlisted, "Priorities", "/priorities", "What the league works for this year"),
+        new(PlaceKind.Unlisted, "Our positions", "/positions", "Where the league stands on bills"),
+        new(PlaceKind.Unlisted, "Wins", "/delivers", "What the league has achieved"),
+        new(PlaceKind.Unlisted, "Help", "/help", "The manual"),
+        new(PlaceKind.Unlisted, "Privacy", "/privacy", "What is recorded, and who can read it"),
+        new(PlaceKind.Unlisted, "Accessibility", "/accessibility", "Support for people with disabilities"),
+
+        new(PlaceKind.Action, "Start a discussion", "/threads/new", "Ask a question or write a new post")
+        {
+            IsFor = Threads.ThreadRights.MayWriteSomewhere,
+        },
+        new(PlaceKind.Action, "Schedule a meeting", "/meetings/new", "A new meeting of your group")
+        {
+            IsFor = MeetingRights.MayKeepSomewhere,
+        },
+        new(PlaceKind.Action, "Write a letter", "/letters#ready", "Start from the league’s sample") { IsFor = SendsLetters },
+        new(PlaceKind.Action, "Make a list of bills", "/bills/desk?do=new", "A new list, for you or your city"),
+        new(PlaceKind.Action, "Report to the council", "/bills/desk/report", "What changed for your bills, as Word or PDF"),
 
         new(PlaceKind.Staff, "Review bills", "/admin/review", "Sort new bills into policy areas") { IsInSideBar = true, IsFor = IsStaff },
         new(PlaceKind.Staff, "Positions", "/admin/positions", "Every bill the league tracks") { IsInSideBar = true, IsFor = RunsHub },
@@ -85,9 +114,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
     /// <summary>Its id in icons.svg; only the main places have one.</summary>
     public string? Icon { get; init; }
 
-    /// <summary>One of a phone's tabs, beside More.</summary>
-    public bool IsTab { get; init; }
-
     public bool IsInSideBar { get; init; }
 
     /// <summary>Who is offered it. Who may open it is a row of the rights table.</summary>
@@ -95,6 +121,8 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
 
     public static IEnumerable<HubPlace> For(Standing? standing) =>
         All.Where(place => place.IsFor is null || (standing is not null && place.IsFor(standing)));
+
+    private static bool SendsLetters(Standing standing) => Letters.LetterRights.SenderOf(standing) is not null;
 
     private static bool IsStaff(Standing standing) => standing.Duty is Duty.Staff;
 

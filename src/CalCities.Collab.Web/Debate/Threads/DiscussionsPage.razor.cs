@@ -43,7 +43,11 @@ public sealed partial class DiscussionsPage : LiveComponent
     /// <summary>A group's page leads here for its older discussions.</summary>
     private GroupId? OneGroup => Shown == AllTab && new GroupId(Group ?? "") is var group && group.Stream.IsWellFormed() ? group : null;
 
-    private Tab Shown => Array.Find(AllTabs, tab => tab.Key == Show) ?? (Viewer is { Standing.Seats.IsEmpty: true } ? AllTab : GroupsTab);
+    private Tab Shown => Array.Find(AllTabs, tab => tab.Key == Show) ?? DefaultTab;
+
+    private Tab DefaultTab => new Uri(Navigation.Uri).AbsolutePath.StartsWith("/me/", StringComparison.OrdinalIgnoreCase) ? MineTab
+        : Viewer is { Standing.Seats.IsEmpty: true } ? AllTab
+        : GroupsTab;
 
     private int Number =>
         Shown != UnreadTab && int.TryParse(Page, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 1, LastPage) : 1;

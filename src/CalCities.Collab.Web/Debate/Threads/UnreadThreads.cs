@@ -25,7 +25,7 @@ internal static class UnreadThreads
 
     public static void MapUnread(this WebApplication app) => app.MapGet("/me/unread", ByAddress).ExcludeFromDescription();
 
-    /// <summary>How many discussions have unread posts, for each link of the side bar (unread.js).</summary>
+    /// <summary>How many discussions have unread posts, for each link of the side bar (places.js).</summary>
     private static async Task<IResult> ByAddress(HttpContext http, ThreadListQueries lists, ThreadQueries threads, IGrainFactory grains)
     {
         http.Response.Headers.CacheControl = "no-store";

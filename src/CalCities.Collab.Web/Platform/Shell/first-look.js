@@ -11,7 +11,7 @@
   // Scripts take some presses from the moment that presses.js runs. The others are refused: later the page may ask something else.
   const controls = 'button, [role="button"], input:is([type="checkbox"], [type="radio"], [type="submit"], [type="file"])';
   const ofTheBrowser = 'form[action] button:not([type="button"])';
-  const ofScripts = '[data-press], [data-local], .me, .unfold, .show-all:not(.everywhere), [name="theme"]';
+  const ofScripts = '[data-press], [data-local], .me, .unfold, .show-all:not(.everywhere), #account input';
   const works = control => control.matches(ofTheBrowser) || control.matches(`[data-takes-presses] :is(${ofScripts})`);
   let refused;
 

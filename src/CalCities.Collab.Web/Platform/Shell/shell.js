@@ -257,9 +257,6 @@ on('hashchange', revealAgain);
 on('click', ({ target }) => { if (target.closest('a[href*="#"]')?.hash) revealAgain(); });
 reveal();
 
-// Suggestions load with the first letter typed into the search box.
-addEventListener('input', ({ target }) => { if (target.id === 'find') import('./suggestions.js').catch(() => { }); });
-
 // A part of a page that says it changes by itself (an import) is fetched again while it says so.
 setInterval(async () => {
     const part = document.querySelector('[data-renews]');

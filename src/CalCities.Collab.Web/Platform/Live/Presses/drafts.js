@@ -11,6 +11,7 @@
 //   unanswered <member> roll-call <place>   a roll's entries that have no answer (roll-entries.js); never copied
 //   typed                          the text fields of every SendForm (below); copied one by one, as "field <name>"
 //   copy <member> <key>            on the device: { at, value }, a draft and when it was written
+//   copy <member> recent           on the device only: the addresses that the search box offers (places.js)
 //   owner                          in the tab and on the device: the member whose drafts these are
 
 export const unansweredPrefix = 'unanswered ';
@@ -53,8 +54,14 @@ export function tabDraft(key) {
     };
 }
 
+/** @param {string} name A switch of this device, whoever is signed in. */
+export const deviceSwitch = name => ({
+    isOff: () => !!attempt(() => localStorage.getItem(`off ${name}`)),
+    set: (isOn = true) => attempt(() => localStorage.setItem(`off ${name}`, isOn ? '' : 'yes')),
+});
+
 /** @param {string} key */
-function deviceCopy(key) {
+export function deviceCopy(key) {
     const name = copyPrefix + key, remove = () => attempt(() => localStorage.removeItem(name));
     return {
         read: () => ownsDevice() ? attempt(() => JSON.parse(localStorage.getItem(name) ?? '').value, null) : null,
