@@ -95,12 +95,15 @@ function watch(isStatic) {
   const isFilled = () => heading() && !main().querySelector('.skeleton');
   const isLive = () => isStatic || main().hasAttribute('data-live') || document.body.hasAttribute('data-listening');
   const firstPaint = () => performance.getEntriesByName('first-contentful-paint')[0].startTime;
+  let shifted = 0;
+  new PerformanceObserver(list => { for (const shift of list.getEntries()) shifted += shift.value; })
+    .observe({ type: 'layout-shift', buffered: true });
   window.opened = Promise.all([from(isFilled, () => painted('')), from(() => isFilled() && isLive())])
-    .then(([filled, live]) => [Math.max(filled, firstPaint()), live]);
+    .then(([filled, live]) => [Math.max(filled, firstPaint()), live, shifted]);
   window.goTo = async href => {
-    const [left, began] = [heading(), performance.now()];
+    const [left, began, before] = [heading(), performance.now(), shifted];
     document.body.appendChild(Object.assign(document.createElement('a'), { href })).click();
-    return await from(() => isFilled() && heading() !== left) - began;
+    return [await from(() => isFilled() && heading() !== left) - began, shifted - before];
   };
 }
 
@@ -178,11 +181,11 @@ async function measure(path, next, cookies) {
   let bytesAtPaint;
   onPainted = () => { bytesAtPaint = bytesSoFar(); };
   await tell('Page.navigate', { url: origin + path });
-  const [painted, live] = await valueOf('opened'), bytes = bytesSoFar();
+  const [painted, live, shift] = await valueOf('opened'), bytes = bytesSoFar();
   // A page without a circuit leaves by a new request, and so does a link to one.
-  const toNext = isSignedOut || [path, next].some(isWatched) ? NaN : await valueOf(`goTo(${JSON.stringify(next)})`);
+  const toNext = isSignedOut || [path, next].some(isWatched) ? [NaN, NaN] : await valueOf(`goTo(${JSON.stringify(next)})`);
   await close();
-  return [painted, bytesAtPaint / 1000, isSignedOut ? NaN : live, bytes / 1000, toNext];
+  return [painted, bytesAtPaint / 1000, isSignedOut ? NaN : live, bytes / 1000, shift, ...toNext];
 }
 
 async function signIn() {
@@ -210,11 +213,14 @@ try {
   ];
   const pages = paths.length ? paths : usual;
   console.log(`Load average ${loadavg()[0]} at the start; median of ${runs}.\n`);
-  console.log('| page | content painted, ms | KB until then | live, ms | KB in all | on to the next row, ms |\n|---|---|---|---|---|---|');
+  const columns = [['content painted, ms', 0], ['KB until then', 1], ['live, ms', 0], ['KB in all', 1], ['layout shift', 3],
+    ['on to the next row, ms', 0], ['its layout shift', 3]];
+  console.log(`| page | ${columns.map(([name]) => name).join(' | ')} |\n|---|${'---|'.repeat(columns.length)}`);
   for (const [at, path] of pages.entries()) {
     const rows = [];
     for (let run = 0; run < runs; run++) rows.push(await measure(path, pages[(at + 1) % pages.length], cookies));
-    console.log(`| \`${path}\` | ${mediansOf(rows).map(one => Math.round(one) || '').join(' | ')} |`);
+    const cells = mediansOf(rows).map((one, column) => Number.isNaN(one) ? '' : one.toFixed(columns[column][1]));
+    console.log(`| \`${path}\` | ${cells.join(' | ')} |`);
   }
   if (pages.includes(discussion)) {
     const rows = [];

@@ -1,22 +1,29 @@
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Shell;
 
 /// <summary>Knows whether parts of a page that is being opened are still reading, and how long they are waited for.</summary>
-public sealed partial class Opening : ComponentBase
+public sealed partial class Opening : ComponentBase, IDisposable
 {
     private long began;
     private int reading;
+    private string path = "";
+    private bool isOpen;
 
     [Inject] private TimeProvider Clock { get; set; } = null!;
 
     [Inject] private IOptions<OpeningOptions> Options { get; set; } = null!;
 
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    public void Dispose() => Navigation.LocationChanged -= Moved;
+
     /// <summary>Waits until a part is drawn with what it has read. The first look gives it up when the page's patience ends.</summary>
     internal async Task WaitFor(Task drawn)
     {
-        if (Options.Value.Patience - Clock.GetElapsedTime(began) is { Ticks: > 0 } left)
+        if (!isOpen && Options.Value.Patience - Clock.GetElapsedTime(began) is { Ticks: > 0 } left)
         {
             Count(+1);
             await drawn.WaitAsync(left, Clock)
@@ -28,7 +35,24 @@ public sealed partial class Opening : ComponentBase
             await drawn;
     }
 
-    protected override void OnInitialized() => began = Clock.GetTimestamp();
+    protected override void OnInitialized()
+    {
+        (began, path) = (Clock.GetTimestamp(), new Uri(Navigation.Uri).AbsolutePath);
+        Navigation.LocationChanged += Moved;
+    }
+
+    // What begins to read later, such as a dialog, must not hide the page.
+    protected override void OnAfterRender(bool firstRender) => isOpen |= reading == 0;
+
+    /// <summary>Called before the router draws the next page. A tab or a filter stays on its page.</summary>
+    private void Moved(object? sender, LocationChangedEventArgs to)
+    {
+        var next = new Uri(to.Location).AbsolutePath;
+        if (next == path)
+            return;
+        (began, path, isOpen) = (Clock.GetTimestamp(), next, false);
+        StateHasChanged();
+    }
 
     // A part that begins to read takes the mark away in the very batch that holds its skeleton, so the browser never sees both.
     private void Count(int parts)
