@@ -13,6 +13,11 @@ internal static class Layout
                 && !document.querySelector('.talk-page, .reading, .document'))
                 faults.add(`${page.scrollHeight} px high`);
 
+            const shown = selector => [...document.querySelectorAll(selector)].filter(one => one.checkVisibility());
+            if (shown('summary').some(one => getComputedStyle(one).display === 'list-item')) faults.add('a browser triangle');
+            const primary = shown('main .btn.primary').filter(one => getComputedStyle(one).color === 'rgb(255, 255, 255)');
+            if (primary.length > 1) faults.add(`primary buttons: ${primary.map(one => one.textContent.trim()).join(', ')}`);
+
             const within = (box, clip) => ({
                 left: Math.max(box.left, clip.left), right: Math.min(box.right, clip.right),
                 top: Math.max(box.top, clip.top), bottom: Math.min(box.bottom, clip.bottom),

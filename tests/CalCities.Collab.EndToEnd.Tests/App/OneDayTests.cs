@@ -43,7 +43,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClas
         await Decide(chair, member, item: 1);
         await Part(member, "Agenda").GetByText("Street trees").ClickAsync();
         await member.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} ({Session})" }).First.ClickAsync();
-        await OpenTab(member, "Debate");
+        await OpenTab(member, "Discussion");
         await Assertions.Expect(Part(member, "Positions")).ToContainTextAsync("The league has no position yet.");
         await using var president = await Enter("board-president", "/groups/board?tab=meetings");
         await using var director = await Enter("board-member-01", "/");

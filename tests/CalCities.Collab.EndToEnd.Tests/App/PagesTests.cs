@@ -126,7 +126,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = "History" }).PressAsync("Enter");
         await Assertions.Expect(OnPage.Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator(".tabs > a:visible"))
-            .ToHaveTextAsync(["Overview", "Debate", "Text", "History"]);
+            .ToHaveTextAsync(["Overview", "Discussion", "Text", "History"]);
 
         await phone.Page.GotoAsync("/bills");
         await phone.Loaded();

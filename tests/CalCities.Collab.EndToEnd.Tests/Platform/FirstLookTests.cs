@@ -151,10 +151,10 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Press(phone, "Post");
         await Press(phone, "More for post 1");
         await OpenTab(phone, "Overview");
-        await Press(phone, "Start a straw poll");
+        await Press(phone, "Start a poll");
         await GoLive(phone);
 
-        await Assertions.Expect(phone.Page.Locator(".stopped")).ToContainTextAsync("“Start a straw poll” did not go through.");
+        await Assertions.Expect(phone.Page.Locator(".stopped")).ToContainTextAsync("“Start a poll” did not go through.");
         await Assertions.Expect(phone.Page.Locator(".posts > li")).ToHaveCountAsync(2);
         await Assertions.Expect(phone.Posts()).ToBeHiddenAsync();
         await OpenTab(phone, "Posts");

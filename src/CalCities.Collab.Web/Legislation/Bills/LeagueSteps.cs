@@ -18,7 +18,7 @@ internal static class LeagueSteps
         return
         [
             Step("Staff", staff is null ? null : SaidByStaff(staff)),
-            Step("Debate", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
+            Step("Members", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
             CommitteeStep(position),
             BoardStep(position),
             Step("Cities", cities == 0 ? null : $"{Plural.Of(cities, "city", "cities")} wrote"),

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Threads;
 
-// Proposed motions and straw polls on a thread's page.
+// Proposed motions and polls on a thread's page.
 public sealed partial class DiscussionTests
 {
     private const string FirstWording = "Ask the county to hold a hearing within 180 days and to pay for the bins";
@@ -101,14 +101,14 @@ public sealed partial class DiscussionTests
         var page = await Show(member, "#poll-2");
         await Tap(page, "#poll-2", "Correct the poll");
         await Enter(page, "#poll-question", "When?");
-        await SubmitForm(page, "Start a straw poll");
+        await SubmitForm(page, "Start a poll");
         await Reads(page, "[id^=poll-] h3", "Who pays?", "When?");
 
         await Tap(page, "#card-poll-3", "Friday, Jan 8, 2027 1");
         await Tap(page, "#card-poll-3", "Tuesday, Jan 12, 2027, 2:30 p.m. 0");
         await hub.Door.Execute(Caller.InProcess(chair), Eq, new CommandId("off"), new GroupCommand.AllowSoundings(false));
         await Reads(page, ".question-card .option", "Friday, Jan 8, 2027 2", "Tuesday, Jan 12, 2027, 2:30 p.m. 1");
-        Assert.Contains("has turned straw polls off", Words(page.Find(".motions")), StringComparison.Ordinal);
+        Assert.Contains("has turned polls off", Words(page.Find(".motions")), StringComparison.Ordinal);
     }
 
     [Fact]

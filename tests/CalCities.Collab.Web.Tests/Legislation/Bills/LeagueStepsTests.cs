@@ -16,7 +16,7 @@ public sealed class LeagueStepsTests
 
     [Fact]
     public void Each_step_says_what_was_said_there() => Assert.Equal(
-        ["Staff Advised: Oppose", "Debate 2 discussions", "Committee Advised: Support", "Board Watch", "Cities 1 city wrote"],
+        ["Staff Advised: Oppose", "Members 2 discussions", "Committee Advised: Support", "Board Watch", "Cities 1 city wrote"],
         Done([Advice, Committee, Board], discussions: 2, cities: 1), StringComparer.Ordinal);
 
     [Fact]

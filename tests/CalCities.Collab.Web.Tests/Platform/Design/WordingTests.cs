@@ -45,7 +45,7 @@ public sealed class WordingTests
     public void No_text_uses_what_the_glossary_rules_out()
     {
         var rows = File.ReadLines(Path.Combine(Repository.Root, "docs", "develop", "glossary.md"))
-            .Where(line => line.StartsWith('|')).Skip(2);
+            .Where(line => line.StartsWith('|') && line is not ("|Say|For|Not|" or "|---|---|---|"));
         var ruledOut = rows.SelectMany(row => row.Split('|')[3].Split(',', StringSplitOptions.TrimEntries));
 
         None(With(string.Join('|', ruledOut.Select(Regex.Escape))));

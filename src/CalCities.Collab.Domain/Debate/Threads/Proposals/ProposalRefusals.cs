@@ -3,7 +3,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>What can stand against proposed motions, straw polls and sending a motion to the agenda.</summary>
+/// <summary>What can stand against proposed motions, polls and sending a motion to the agenda.</summary>
 public static class ProposalRefusals
 {
     public static readonly Refusal OnlyMembersOrStaff =
@@ -54,13 +54,13 @@ public static class ProposalRefusals
         "The text that this suggestion changes has since been edited. Edit the wording yourself, or decline the suggestion.");
 
     public static readonly Refusal SoundingsOff =
-        new("SoundingsOff", "This group has turned straw polls off. Say what you think in a post, or at the meeting.");
+        new("SoundingsOff", "This group has turned polls off. Say what you think in a post, or at the meeting.");
     public static readonly Refusal BadAnswer = new("BadAnswer", "That is not one of the answers. Choose from those shown.");
     public static readonly Refusal BadPoll = new("BadPoll",
         $"A poll needs a question and 2 to {Poll.MaxChoices} different choices of up to {Poll.MaxLength} characters. "
         + "In a poll of dates, each choice is a date.");
     public static readonly Refusal TooManyPolls =
-        new("TooManyPolls", $"A discussion can have up to {StrawPoll.MaxInThread} straw polls. Start another discussion.");
+        new("TooManyPolls", $"A discussion can have up to {StrawPoll.MaxInThread} polls. Start another discussion.");
     public static readonly Refusal PollGone = new("PollGone", "This poll was removed or isn’t here.");
     public static readonly Refusal PollClosed =
         new("PollClosed", "This poll is closed, so your answer wasn’t counted. Ask the person who started it to reopen it.");

@@ -70,7 +70,7 @@ public sealed class DebateByEmailTests(MailingHost hub) : IAsyncLifetime
     public async Task A_poll_s_email_has_its_choices_and_a_reply_to_it_is_posted_but_is_no_answer()
     {
         await Do(Group.Chair, new ThreadCommand.OpenPoll("Who should pay?", PollKind.OneChoice, ["The city", "The county"]));
-        var poll = await hub.Next(Group.Ben, "straw poll");
+        var poll = await hub.Next(Group.Ben, "poll");
         Assert.Matches(@"(?s)Who should pay\?.*The city:.*The county:", poll.Text);
         using var reply = poll.Reply("The county, since it made the rule in the first place.");
 
