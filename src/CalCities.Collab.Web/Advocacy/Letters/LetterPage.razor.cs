@@ -174,7 +174,9 @@ public sealed partial class LetterPage : LiveComponent
     private async Task Finish()
     {
         await LastTyped();
-        if (typed.Count > 0)
+        if (typed.Count > 0 && typed.Keys.All(IsOfAuthority))
+            sending.Refuse("Fill in both “Authority for this position” and “Date of the council’s action”, then finish the letter.");
+        else if (typed.Count > 0)
             sending.Refuse($"Not saved yet: {string.Join("; ", typed.Keys.Select(field => IsOfAuthority(field) ? LetterText.ItsAuthority : LetterText.NameOf(field)).Distinct(StringComparer.Ordinal))}. Check it, then finish the letter.");
         else if (Against is null && await OtherPositions.Against(Id, Letter!, letters!.Viewer, Lists, Views, Gone) is { } refusal)
             sending.Refuse(refusal);

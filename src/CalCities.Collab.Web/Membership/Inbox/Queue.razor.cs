@@ -55,7 +55,7 @@ public sealed partial class Queue : InboxComponent, IWatching
         [.. drawn.SelectMany(row => contents!.Current(row)?.Entries ?? []).Where(entry => entry.IsUnread)];
 
     private string Heading => IsOnToday || Filter == QueueFilter.NeedsYou ? "Needs you"
-        : InboxEntry.CountUnread(Unmarked) is > 0 and var count ? $"{count} unread"
+        : (Filter == QueueFilter.All ? Unread : InboxEntry.CountUnread(Unmarked)) is > 0 and var count ? $"{count} unread"
         : "All read";
 
     private string WhyEmpty => Filter == QueueFilter.NeedsYou ? "Nothing needs you right now."

@@ -16,6 +16,8 @@ public enum QueueFilter
 /// <summary>One row of the queue: a to-do with the notices that it replaces, or else one entry of notices.</summary>
 public sealed record QueueRow(ToDo? ToDo, ImmutableArray<InboxEntry> Entries)
 {
+    private const int RecentDays = 30;
+
     public string Key => ToDo?.Key ?? FormattableString.Invariant($"notice/{Entry.Newest.Position}/{Entry.Newest.Item}");
 
     /// <summary>Only for a row that is no to-do.</summary>
@@ -37,9 +39,10 @@ public sealed record QueueRow(ToDo? ToDo, ImmutableArray<InboxEntry> Entries)
         _ => QueueFilter.All,
     };
 
-    /// <summary>A to-do, or an unread notice that is meant for this member personally, such as a mention.</summary>
-    public bool NeedsMember(DateTimeOffset now) =>
-        ToDo is not null ? !ToDo.IsNews : Entry is { IsUnread: true, Newest.Kind: InboxKind.Mentions } && !(Entry.Newest.Due <= now);
+    /// <summary>A to-do, or a recent unread notice that is meant for this member personally, such as a mention.</summary>
+    public bool NeedsMember(DateTimeOffset now) => ToDo is not null
+        ? !ToDo.IsNews
+        : Entry is { IsUnread: true, Newest.Kind: InboxKind.Mentions } && (Entry.Newest.Due ?? Entry.Newest.At.AddDays(RecentDays)) > now;
 
     public bool IsUnder(QueueFilter filter, DateTimeOffset now) =>
         filter == QueueFilter.All || (filter == QueueFilter.NeedsYou ? NeedsMember(now) : Topic == filter);

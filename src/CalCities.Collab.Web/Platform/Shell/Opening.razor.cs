@@ -42,7 +42,7 @@ public sealed partial class Opening : ComponentBase, IDisposable
     }
 
     // What begins to read later, such as a dialog, must not hide the page.
-    protected override void OnAfterRender(bool firstRender) => isOpen |= reading == 0;
+    protected override void OnAfterRender(bool firstRender) => isOpen |= RendererInfo.IsInteractive && reading == 0;
 
     /// <summary>Called before the router draws the next page. A tab or a filter stays on its page.</summary>
     private void Moved(object? sender, LocationChangedEventArgs to)

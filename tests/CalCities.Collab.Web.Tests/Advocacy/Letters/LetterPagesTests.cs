@@ -171,7 +171,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Hub.Join("late", "Mayor", "Ojai");
 
         await Shows(region, "form button", "Write our city’s letter");
-        await Shows(list, "#mine", "Our city’s letters");
+        await Shows(list, "header a[href='/letterhead']", "Letterhead and return address");
     }
 
     [Fact]

@@ -106,11 +106,11 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
         if (how == "hidden")
             await hub.Next(group.Ana, "taken back");
         else
-            Assert.DoesNotMatch("asks you to answer|taken back", ended);
+            Assert.DoesNotMatch("asks you to answer|Answer a |taken back", ended);
 
         var restored = await InboxAfter(how == "hidden" ? new ThreadCommand.Unhide(new("p1")) : new ThreadCommand.Reopen());
 
-        Assert.Contains("asks you to answer", restored, StringComparison.Ordinal);
+        Assert.Contains("Answer a proposed motion by", restored, StringComparison.Ordinal);
         Assert.DoesNotContain("taken back", restored, StringComparison.Ordinal);
 
         async Task<string> InboxAfter(ThreadCommand command)

@@ -35,6 +35,7 @@ public sealed class MeasureToBoardTests : PagesOnAHub
         await Send(staff, PositionId.Of(Item), new PositionCommand.TakeUnderPolicy(Oppose, "Local revenue"));
         await Send(staff, Item, new BillCommand.Renumber(Proposition));
         await SignIn(staff);
+        await Hub.CaughtUp();
         var list = NeedsYou();
         await Says("The position on Proposition 999");
         await Says("Staff took the position alone.");

@@ -101,7 +101,7 @@ public sealed class CaucusPageTests : PagesOnAHub
     {
         await Send(staff, latino, new GroupCommand.SetRosterPrivacy(IsPrivate: false));
 
-        await Shows(As<InboxPage>(vice), "a[href$='tab=people'] b",
+        await Queues(As<InboxPage>(vice), "a[href$='tab=people'] b",
             "New: Latino now shows its roster to everyone with an account. Hidden seats stay hidden, so check yours.");
     }
 

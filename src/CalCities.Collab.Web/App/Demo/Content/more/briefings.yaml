@@ -347,7 +347,7 @@ threads:
     text: >-
       CalRecycle is taking comments on its draft regulations for SB 54, the packaging law. The law says producers have to cover our
       added costs. The regulations will decide which costs count and how we get paid. Tell us what your city needs, and we’ll draft
-      the league’s comments from this thread. There’s also a [briefing on the law](/briefings/sb54-packaging-law) coming up.
+      the league’s comments from this thread. There’s also a briefing on the law coming up.
   - by: eq-member-17
     agree: [eq-member-07, eq-member-27, eq-member-05, eq-member-11]
     text: >-
