@@ -269,7 +269,8 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Shows(page, "#missing", "Still empty: your city’s authority, with its date.");
         Assert.Equal(new(false, LetterRefusals.BadAuthority.Sentence), await page.InvokeAsync(() => fields.Keep("{authority-day}", "2999-01-01")));
         await page.InvokeAsync(() => Button(page, "Finish the letter").Click());
-        await Shows(page, "#write ~ .refusal", "Not saved yet: your city’s authority, with its date. Check it, then finish the letter.");
+        await Shows(page, "#write ~ .refusal",
+            "Fill in both “Authority for this position” and “Date of the council’s action”, then finish the letter.");
 
         Assert.Equal(new(true, null), await page.InvokeAsync(() => fields.Keep("{authority-day}", "2025-03-04")));
         await page.InvokeAsync(() => fields.Type("{authority-day}", "2025-03-04"));   // told late

@@ -110,7 +110,7 @@ public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
 
         var restored = await InboxAfter(how == "hidden" ? new ThreadCommand.Unhide(new("p1")) : new ThreadCommand.Reopen());
 
-        Assert.Contains("Answer a proposed motion by", restored, StringComparison.Ordinal);
+        Assert.Contains("Answer a motion by", restored, StringComparison.Ordinal);
         Assert.DoesNotContain("taken back", restored, StringComparison.Ordinal);
 
         async Task<string> InboxAfter(ThreadCommand command)
