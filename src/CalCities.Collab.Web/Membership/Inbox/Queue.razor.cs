@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Contributions;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using CalCities.Collab.Today;
 using Microsoft.AspNetCore.Components;
 
