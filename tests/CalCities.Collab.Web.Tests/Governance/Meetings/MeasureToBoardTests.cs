@@ -7,7 +7,6 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
-using CalCities.Collab.Today;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Meetings.MeetingCommand;

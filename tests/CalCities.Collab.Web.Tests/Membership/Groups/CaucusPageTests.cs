@@ -7,7 +7,6 @@ using CalCities.Collab.Members;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Threads;
-using CalCities.Collab.Today;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
 
