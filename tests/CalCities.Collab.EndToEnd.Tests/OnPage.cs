@@ -30,10 +30,10 @@ internal static class OnPage
     public static Task OpenTab(Visitor visitor, string name) =>
         visitor.Page.Locator(".tabs > a").Filter(new() { HasText = name }).ClickAsync();
 
-    public static async Task FromStaffMenu(Visitor visitor, string action)
+    public static async Task FromStaffMenu(Visitor visitor, string action, string menu = "Staff")
     {
         await visitor.Loaded();
-        await visitor.Page.Locator(".menu > summary", new() { HasText = "Staff" }).ClickAsync();
+        await visitor.Page.Locator("main .menu > summary", new() { HasText = menu }).ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Link, new() { Name = action }).ClickAsync();
     }
 

@@ -78,7 +78,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClas
         // The hearing, told by staff who sit there, on the bill's page that the member has open.
         await staff.Page.GetByRole(AriaRole.Navigation, new() { Name = "Places" }).GetByRole(AriaRole.Link, new() { Name = "Hearings" }).ClickAsync();
         await Assertions.Expect(staff.Page.Locator("h1")).ToHaveTextAsync("Hearings");
-        await FromStaffMenu(staff, "Enter a hearing that isn’t listed");
+        await FromStaffMenu(staff, "Enter a hearing that isn’t listed", menu: "More");
         await OpenTab(member, "History");
         await staff.Page.GetByLabel("Committee", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "CX15" });
         await staff.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(Kernel.California.Day(TestClock.Now).ToString("O", CultureInfo.InvariantCulture));

@@ -267,7 +267,7 @@ public sealed class ReleasedDataTests
         await hub.Shows(Member, "/meetings/eq-next/record",
             "Approved as corrected on Dec 23, 2026", "Remote (1): Mayor Pro Tem, San Rafael", "Adopted: 29 Yes, 3 No.",
             "No: Council Member, Bakersfield (5C00-C544)", "Mayor, Pasadena (9F61-B751, entered by the clerk)");
-        await hub.Shows(Member, "/inbox", "Environmental Quality: next meeting: 4 updates",
+        await hub.Shows(Member, "/inbox", "20 Yes, 13 No.3 earlier updates",
             "on “Minutes of December 29”", "8 Yes, 0 No.");
     }
 

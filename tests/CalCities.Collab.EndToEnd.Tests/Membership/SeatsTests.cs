@@ -105,7 +105,7 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await OnPage.OpenTab(visitor, "Settings");
         await visitor.Page.GetByText("Name and purpose").ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Name", Exact = true }).FillAsync("Water Task Force");
-        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
+        await OnPage.Press(visitor, "Save");
 
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Water Task Force" })).ToBeVisibleAsync();
         await OnPage.OpenTab(visitor, "People");

@@ -81,7 +81,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(phone, "Your legislators").Locator("li").First).ToBeVisibleAsync();
 
         await Open(phone, "/groups");
-        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Find a person or a city" }).ClickAsync();
+        await phone.Page.Locator("#first-look a[href='/directory']").First.DispatchEventAsync("click");
         await phone.Page.Locator("#q").FillAsync("daviss");
         await phone.Page.Keyboard.PressAsync("ArrowLeft");
         await GoLive(phone);

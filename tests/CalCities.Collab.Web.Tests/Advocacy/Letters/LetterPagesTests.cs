@@ -139,7 +139,6 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await SignIn(davis);
         var card = NeedsYou();
         await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
-
         // The Legislature's sources call a committee differently.
         await Send(davis, new LetterCommand.Begin(Committee with { Name = "Assembly Committee on Local Government" }, "City of Davis"));
         await Queues(card, "li a.btn", "Continue letter: AB 9001: Street trees: grants");

@@ -83,7 +83,7 @@ export async function follow(room, owner) {
         } else {
             steady.scrollTo(target, at);
         }
-        if (at === undefined || !document.activeElement.closest('.composer')) target.focus({ preventScroll: true });
+        if (!document.activeElement.closest(at === undefined ? '#find' : '#find, .composer')) target.focus({ preventScroll: true });
         steady.look();
     }
 
