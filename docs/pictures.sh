@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # docs/pictures.sh: takes the manual's pictures again. ManualWalkTests follows the pages of docs/use in a new demonstration and
-# photographs what it sees; pngquant cuts the files to a third. ReadmeAnimationTests takes the frames of README's animation.
+# photographs what it sees; pngquant cuts the files to a third. LiveDemonstrationTests takes the four phones of README's picture.
 # Look at them before you commit: the program serves the pictures at /help.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -12,8 +12,9 @@ taken=$(mktemp -d)
 trap 'rm -rf "$taken"' EXIT
 
 dotnet build "tests/$tests" -c Release -nologo -v q
-COLLAB_PICTURES=$taken dotnet "tests/$tests/bin/Release/net10.0/$tests.dll" -noLogo -class '*ManualWalkTests' -class '*ReadmeAnimationTests'
-convert -delay 280 -loop 0 "$taken"/frames/*.png +dither -colors 64 -layers Optimize docs/pictures/post-to-vote.gif
+COLLAB_PICTURES=$taken dotnet "tests/$tests/bin/Release/net10.0/$tests.dll" -noLogo \
+  -class '*ManualWalkTests' -class '*LiveDemonstrationTests'
+convert "$taken"/story/*.png -bordercolor '#5b6b7b' -border 2 -bordercolor white -border 8 +append +repage "$taken/story.png"
 for picture in "$taken"/*.png; do
   pngquant --force --strip --nofs --output "docs/pictures/$(basename "$picture")" 128 "$picture"
 done

@@ -28,7 +28,7 @@ public static class Pages
         // Unpublished, the framework would look for edits at each request, and send the files uncompressed and not to be cached.
         builder.Configuration["ReloadStaticAssetsAtRuntime"] ??= "false";
         builder.Services.TryAddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton(new Demonstration(Demonstration.Asked(builder.Configuration)));
+        builder.Services.AddSingleton(Demonstration.Of(builder.Configuration));
         builder.AddSecurity();
         builder.Services.AddRazorComponents().AddInteractiveServerComponents(circuits =>
         {

@@ -93,7 +93,7 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
         await visitor.Loaded();
         // A real league's help shows these pictures too.
         await Page.EvaluateAsync(
-            "document.querySelectorAll('.banner.demo, [aria-labelledby=tours]').forEach(part => part.style.display = 'none')");
+            "document.querySelectorAll('.banner.demo').forEach(part => part.style.display = 'none')");
         await Page.EvaluateAsync("document.activeElement.blur(); scrollTo(0, 0)");
         await Page.Mouse.MoveAsync(0, 0);
         await File.WriteAllBytesAsync(Path.Combine(folder, $"{name}.png"), await (part?.ScreenshotAsync() ?? Page.ScreenshotAsync()));

@@ -35,6 +35,7 @@ internal static class AppArea
         app.UseHeadRequests();
         app.MapPages();
         app.MapPersonaSignIn();
+        Demo.DemoFront.Map(app);
         app.MapLiveHub();
         app.MapApi();
         app.MapRecords();

@@ -9,7 +9,7 @@ public sealed partial class StaticFormsTests
     [Fact]
     public void Only_the_forms_of_endpoints_are_written_by_hand() => Assert.Equal(
         [
-            "Accounts/MePage.razor 1", "Demo/Guide.razor 1", "Demo/PersonaPicker.razor 1", "Demo/Tours.razor 1",
+            "Accounts/MePage.razor 1", "Demo/PersonaPicker.razor 1", "Demo/TourButton.razor 1",
             "Extracts/ImportsPage.razor 1",
             "Letters/BillLettersPage.razor 1", "Records/CityRecordPage.razor 1", "Records/MyRecordPage.razor 1",
             "Shell/MainLayout.razor 1", "Shell/PostAnswer.razor 1", "Shell/PostForm.razor 1",

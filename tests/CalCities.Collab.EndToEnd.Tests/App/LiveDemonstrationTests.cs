@@ -5,53 +5,74 @@ using static Microsoft.Playwright.Assertions;
 
 namespace CalCities.Collab;
 
-/// <summary>The demonstration as README's first command starts it: whole, and with its actors.</summary>
+/// <summary>The demonstration as README's first command starts it. For docs/pictures.sh, it also takes README's picture.</summary>
 public sealed class LiveDemonstrationTests(Chromium chromium)
 {
     [Fact]
-    public async Task One_visitor_in_one_browser_is_answered_in_a_debate_and_votes_and_follows_a_hearing()
+    public async Task A_visitor_follows_one_bill_from_her_post_to_its_hearing_and_then_chairs_a_vote()
     {
         await using var host = await HostProcess.Start(null, "--Demo:Small=false", "--Demo:Actors=true");
-        await using var visitor = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
-        await visitor.SignIn("eq-member-12", "/threads/sb594-landfills");
-        var others = visitor.Page.GetByRole(AriaRole.Group, new() { Name = "Others in the demonstration" });
-        await Expect(others.GetByRole(AriaRole.Link)).ToBeVisibleAsync();
+        await using var phone = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
+        await phone.Page.GotoAsync("/");
+        await Expect(phone.Page.Locator("main")).ToContainTextAsync("Wednesday, March 11, 2026");
+        await Expect(Part(phone, "Vote")).ToContainTextAsync("still to vote");
+        Assert.Empty(await phone.SeriousBarriers());
+        await TakesTheTour(phone);
 
-        // A press on something that has just moved doesn't count, so the others wait while the visitor aims.
-        await Pause();
-        await visitor.WritingBox().FillAsync("Our council would support this.");
-        await visitor.PostButton().ClickAsync();
-        await Expect(visitor.WritingBox()).ToBeEmptyAsync();
-        await Press(visitor, "Resume");
-        await Expect(visitor.Posts()).ToContainTextAsync("Thanks for adding this.");
+        await using var chair = await chromium.Visit(host.Address, new(Width: 1400, Height: 900));
+        await chair.Page.GotoAsync("/");
+        await Press(chair, "Chair it");
+        await Press(chair, "Open the roll call");
+        await Expect(chair.Page.FrameLocator("[title='A member’s phone']").Locator("main")).ToContainTextAsync("Recorded");
+        await Expect(chair.Page.FrameLocator("[title='The wall']").Locator(".wall")).ToContainTextAsync("Yes");
+        await chair.Leave();
 
-        await visitor.Page.GotoAsync("/meetings");
-        var meeting = visitor.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Link, new() { Name = "special meeting" }).First;
-        await Expect(meeting).ToBeVisibleAsync();
-        await Pause();
-        await meeting.ClickAsync();
-        await Press(visitor, "I am in the room");
-        await Expect(Button(visitor, "I am in the room")).ToBeHiddenAsync();
-        await Press(visitor, "Resume");
-        await Press(visitor, "Yes");
-        await Expect(visitor.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
-
-        await Pause();
-        await visitor.Page.GotoAsync("/hearings");
-        await Expect(visitor.Page.GetByRole(AriaRole.Region, new() { Name = "Live:" }).First).ToBeVisibleAsync();
-        Assert.Empty(await visitor.SeriousBarriers());
-        await Expect(others).ToBeVisibleAsync();
-        await visitor.Page.EmulateMediaAsync(new() { Media = Media.Print });
-        await Expect(others).ToBeHiddenAsync();
-        await Expect(visitor.Page.GetByText("Everything else is made up.")).ToBeVisibleAsync();
-        await visitor.Leave();
+        await phone.Page.EmulateMediaAsync(new() { Media = Media.Print });
+        await Expect(phone.Page.GetByText("Everything else is made up.")).ToBeVisibleAsync();
+        await phone.Page.GotoAsync("about:blank");
         Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
         await StopsHavingPrintedOnlyItsStepsAndAddress(host);
 
-        async Task Pause()
+        await host.Start();
+        await phone.Page.GotoAsync("/");
+        await Expect(phone.Page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToHaveTextAsync("Today");
+        await Expect(phone.Page.GetByText("Demonstration, Mar 11, 2026")).ToBeVisibleAsync();
+        await phone.Leave();
+    }
+
+    private static async Task TakesTheTour(Visitor phone)
+    {
+        var (guide, main) = (phone.Page.GetByRole(AriaRole.Complementary, new() { Name = "Guide" }), phone.Page.Locator("main"));
+        await Press(phone, "Join the debate");
+        await phone.Loaded();
+        await phone.Page.GetByRole(AriaRole.Group, new() { Name = "Your stance" }).GetByText("If amended").ClickAsync();
+        await phone.WritingBox().FillAsync("Our council would support this if the applicant pays for the hearing.");
+        await phone.PostButton().ClickAsync();
+        await Expect(phone.Posts()).ToContainTextAsync("Our council would support this");
+        await Next("Vote", picture: "1-debate");
+
+        await Expect(Button(phone, "Yes")).ToBeVisibleAsync();
+        await Picture("2-vote");
+        await Press(phone, "Yes");
+        await Next("See the bill", picture: null);
+        await Expect(main).ToContainTextAsync("Staff, under existing policy");
+        await Next("Watch", picture: "3-position");
+        await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594.");
+        await Picture("4-hearing");
+        Assert.Empty(await phone.SeriousBarriers());
+
+        async Task Next(string name, string? picture)
         {
-            await Press(visitor, "Pause");
-            await Expect(others).ToContainTextAsync("The other officials are paused.");
+            var link = guide.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
+            await Expect(link).ToBeVisibleAsync();
+            await Picture(picture);
+            await link.ClickAsync();
+        }
+
+        async Task Picture(string? name)
+        {
+            if (name is not null && Environment.GetEnvironmentVariable("COLLAB_PICTURES") is { } folder)
+                await phone.Page.ScreenshotAsync(new() { Path = Path.Combine(folder, "story", $"{name}.png") });
         }
     }
 

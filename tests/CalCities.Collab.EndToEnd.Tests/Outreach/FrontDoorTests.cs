@@ -92,15 +92,11 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
     }
 
     [Fact]
-    public async Task The_guide_leads_a_newcomer_through_a_practice_meeting_of_her_own_by_the_bar_alone()
+    public async Task A_newcomer_gets_through_a_practice_meeting_by_the_bar_alone()
     {
-        await using Visitor chair = await chromium.Visit(hub.Address), another = await chromium.Visit(hub.Address);
-        foreach (var visitor in new[] { chair, another })
-        {
-            await visitor.Page.GotoAsync("/");
-            await Press(visitor, Tour.Chair.Title);
-            await Shows(visitor, ".guide", "step 1 of 7");
-        }
+        await using var chair = await chromium.Visit(hub.Address);
+        await chair.SignIn("eq-chair", "/meetings");
+        await Press(chair, "Start a practice meeting");
 
         await Steps("I am in the room", "Call to order", "Next: 1.", "Next speaker:");
         await Shows(chair, ".practice", "our new library");
@@ -110,28 +106,21 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Steps("Finish the item", "Next: 4.", "Next speaker:");
         await Steps("Open public comment", "Close public comment");
         await Steps("Next speaker:");
-        await Follow(chair, "See the wall");
+        await Follow(chair, "The wall");
         await Shows(chair, ".wall", "three");
         await Follow(chair, "Your page");
         await Steps("Open the roll call");
-        await Follow(chair, "See a phone");
+        await Follow(chair, "A member’s phone");
         await Shows(chair, ".phone", "Recorded");
-        await Follow(chair, "Back to the meeting");
+        await Follow(chair, "Your page");
         await Vote();
         await Steps("Open the roll call");
         await Vote();
         await Steps("Finish the item", "Adjourn");
         await Press(chair, "Yes, adjourn");
-        await Follow(chair, "See the minutes");
+        await Follow(chair, "The minutes");
 
         await Shows(chair, "main", "three workshops");
-        await Shows(chair, ".guide", "done");
-        await Shows(another, ".guide", "step 1 of 7");
-        var label = Assertions.Expect(chair.Page.GetByText("Everything else is made up."));
-        await label.ToBeHiddenAsync();
-        await chair.Page.EmulateMediaAsync(new() { Media = Media.Print });
-        await label.ToBeVisibleAsync();
-        await another.Leave();
         await chair.Leave();
 
         async Task Steps(params string[] buttons)

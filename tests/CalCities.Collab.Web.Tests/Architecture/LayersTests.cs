@@ -32,7 +32,7 @@ public sealed class LayersTests
         // Articles use the posts' Markdown, with pictures.
         "PostText → ArticleText",
         // The public pages lead into the demonstration, and members see them in their own frame.
-        "FrontLayout → DemoBanner", "FrontLayout → MainLayout", "WelcomePage → Tours",
+        "FrontLayout → DemoBanner", "FrontLayout → MainLayout",
     ];
 
     /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>

@@ -33,6 +33,11 @@ public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged
     [Id(12)]
     public ImmutableArray<UnknownValue>? UnknownValues { get; init; }
 
+    /// <summary>Some rows were left out because they are dated after the hub's day.</summary>
+    public bool HasLaterDates() => Rows.Any(row => row.ToString().Contains(StillToCome, StringComparison.Ordinal));
+
+    internal const string StillToCome = "is still to come";
+
     public const string OlderNote = "The hub already has later data, so this extract’s hearings and legislators were skipped.";
 }
 

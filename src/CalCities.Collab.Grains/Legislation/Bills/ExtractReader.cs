@@ -111,7 +111,7 @@ internal sealed partial class ExtractReader
             return $"'{id}' is not the id of this session, type and number";
         // All that is told later would be older, and be left out. The clocks of two computers differ by less than a day.
         if (row.Moment("trans_update") > latest)
-            return $"its last change, {row.Text("trans_update")}, is still to come";
+            return $"its last change, {row.Text("trans_update")}, {ImportResult.StillToCome}";
         if (!row.IsActive)
         {
             leftOut.Add(id);

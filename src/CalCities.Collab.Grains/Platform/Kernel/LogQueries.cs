@@ -10,6 +10,14 @@ public sealed class LogQueries(IHubDatabase database)
     public Task<long> Head(CancellationToken cancel) =>
         database.Read(connection => connection.ExecuteScalarAsync<long>("select coalesce(max(position), 0) from events"), cancel);
 
+    /// <summary>When the newest event was recorded; null in an empty log.</summary>
+    public async Task<DateTimeOffset?> LastTime(CancellationToken cancel)
+    {
+        var time = await database.Read(
+            connection => connection.ExecuteScalarAsync<string>("select time from events order by position desc limit 1"), cancel);
+        return time is null ? null : DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
+    }
+
     /// <summary>The id of the command that began a stream, as the log has it; null for a stream without events.</summary>
     public Task<string?> FirstCommand(StreamId stream, CancellationToken cancel) => database.Read(
         connection => connection.ExecuteScalarAsync<string>(

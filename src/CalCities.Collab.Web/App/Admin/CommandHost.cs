@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.NetworkInformation;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Demo;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 
@@ -17,6 +18,7 @@ internal static class CommandHost
         builder.Configuration["Cluster:SiloPort"] = port.ToString(CultureInfo.InvariantCulture);
         builder.AddEventLog();
         builder.AddCluster();
+        builder.AddDemonstrationClock();
         builder.AddSessionReset();   // or the next start would end a sign-in link that this command prints
         using var host = builder.Build();
         await host.StartAsync();

@@ -20,22 +20,35 @@ internal sealed record DemoContent(
     /// <summary>The day from which its dates count.</summary>
     public DateOnly FirstDay { get; init; }
 
+    public DateOnly Founded => California.Day(new DemoCalendar(FirstDay, Now).Beginning);
+
     /// <summary>It has no roll calls.</summary>
     public bool IsSmall { get; init; }
 
     /// <summary>When it was read.</summary>
     public DateTimeOffset Now { get; init; }
 
+    /// <summary>The bills as they stood when the league was founded.</summary>
+    public IEnumerable<DemoBill> FirstBills() =>
+        Bills.Select(bill => bill.Before(Founded)).Where(bill => !bill.History.IsEmpty);
+
     /// <summary>All that happened before the first start, after the bills came in.</summary>
-    public IEnumerable<DemoAct> History() =>
-        DemoAct.Numbered(Past, [.. Scripts, .. Threads, .. Meetings, .. Letters, .. Hearings.Where(one => one.Day < FirstDay)], this);
+    public IEnumerable<DemoAct> History() => DemoAct.Numbered(
+        Past, [.. Scripts, .. Threads, .. Meetings, .. Letters, .. Hearings.Where(one => one.Day < FirstDay), .. Bills], this);
 
     /// <summary>What comes again when it has passed, in the same order whatever the calendar.</summary>
     public ImmutableArray<IRecurringScene> Recurring() =>
         [.. Meetings.Concat<IRecurringScene>(Scripts).Concat(Hearings).Where(scene => scene.Every > 0)];
 
+    /// <summary>A bill that comes again adds steps to its history.</summary>
     public DemoContent And(DemoContent more) => new(
-        [.. Committees, .. more.Committees], [.. Bills, .. more.Bills], [.. Scripts, .. more.Scripts], [.. Threads, .. more.Threads],
+        [.. Committees, .. more.Committees],
+        [
+            .. from bill in Bills.Concat(more.Bills)
+               group bill by bill.Bill into same
+               select same.First() with { History = [.. same.SelectMany(one => one.History)] },
+        ],
+        [.. Scripts, .. more.Scripts], [.. Threads, .. more.Threads],
         [.. Meetings, .. more.Meetings], [.. Letters, .. more.Letters], [.. Hearings, .. more.Hearings], [.. Replies, .. more.Replies],
         more.LiveMeeting ?? LiveMeeting);
 }
@@ -53,6 +66,8 @@ internal sealed class DemoFiles(string root, bool isSmall)
            from path in Directory.GetFiles(Path.Combine(root, folder), "*.yaml").Order(StringComparer.Ordinal)
            select Parse($"{folder}/{Path.GetFileName(path)}", path),
     ]);
+
+    public bool IsSmall => isSmall;
 
     /// <summary>The pictures that the content has named so far.</summary>
     public IEnumerable<byte[]> Pictures => pictures.Values;

@@ -16,25 +16,25 @@ namespace CalCities.Collab.Demo;
 /// </summary>
 internal sealed class DemoFill(
     IDoor door, DemoPlayer player, DemoUpcoming upcoming, DemoClock clock, TokenBuckets buckets, LogQueries log, IGrainFactory grains,
-    ILogger<DemoFill> logger) : IHostedService, LeagueSeed.ISender
+    IConfiguration settings, ILogger<DemoFill> logger) : IHostedService, LeagueSeed.ISender
 {
     /// <summary>Commands under way together: the log takes them in as one append, more would only wait in memory.</summary>
     private const int AtOnce = 64;
 
-    /// <summary>The id of the first command holds the day from which all dates count.</summary>
-    private const string FirstCommand = "'first-day-'yyyy-MM-dd";
-
     private static readonly Persona Follower = Personas.All.Single(persona => persona.Duty == Duty.Follower);
+
+    private volatile string progress = "Starting";
 
     /// <summary>Returns when the hub is full and its lists show it.</summary>
     /// <exception cref="StartRefusedException">A content file has a mistake, or something else stands in this database.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        var (now, firstDay) = (clock.GetUtcNow(), await FirstDay(cancellationToken));
+        var (now, firstDay) = (clock.GetUtcNow(), await DemoDay.FirstDay(log, cancellationToken));
         var calendar = new DemoCalendar(firstDay ?? California.Day(now), now);
         var isFilled = await player.Ask(new MemberId(Follower.Slug).Stream) is { Fact: not null };
         // The content is written for an empty database. After an import, or a fill that was cut off, some of it may not fit.
         var isEmpty = await log.Head(cancellationToken) == 0;
+        await using var page = isFilled ? null : await FillingPage.Open(settings, () => progress);
         var leftOut = isFilled ? [] : await Fill(calendar, isEmpty, cancellationToken);
         leftOut.AddRange(await upcoming.Add(calendar, onlyHearings: isFilled && firstDay is null, cancellationToken));
         foreach (var reason in leftOut)
@@ -54,15 +54,6 @@ internal sealed class DemoFill(
             _ => throw DemoPlayer.Unknown(new(id)),
         };
 
-    /// <summary>Null in an empty hub, and in one that an earlier version filled.</summary>
-    private async Task<DateOnly?> FirstDay(CancellationToken cancel)
-    {
-        var id = await log.FirstCommand(Cast.Staff.Stream, cancel) ?? "";
-        return DateOnly.TryParseExact(id.Split(':')[^1], FirstCommand, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : null;
-    }
-
     /// <summary>Returns a sentence for each act that was left out. In an empty database, a refusal is a mistake in the content.</summary>
     private async Task<List<string>> Fill(DemoCalendar calendar, bool isEmpty, CancellationToken cancel)
     {
@@ -78,7 +69,7 @@ internal sealed class DemoFill(
             await Task.WhenAll(player.Files.Pictures.Select(picture => player.Store.Save(Pictures.Kind, picture, cancel)));
             var hasRealLegislators = !await SeatLegislators(content, cancel);
             var realHearings = await ImportedHearings(content, cancel);
-            await AllOf(content.Bills.Select(bill => Observe(bill, content)), cancel);
+            await AllOf(content.FirstBills().Select(bill => Observe(bill, content)), cancel);
             await player.CatchUp(cancel);
 
             Report(3, "five months of debates, meetings and letters");
@@ -108,7 +99,11 @@ internal sealed class DemoFill(
     private Task ShowContactDetails(Persona persona) =>
         grains.GetGrain<IContactGrain>(persona.Slug).Save(new($"{persona.Slug}@example.org", "(916) 555-0199"));
 
-    private static void Report(int step, string what) => Console.WriteLine($"Filling the demonstration, step {step} of 4: {what}");
+    private void Report(int step, string what)
+    {
+        progress = $"Step {step} of 4: {what}";
+        Console.WriteLine($"Filling the demonstration, step {step} of 4: {what}");
+    }
 
     /// <summary>False where an extract was imported first: the ids would be those of real legislators.</summary>
     private async Task<bool> SeatLegislators(DemoContent content, CancellationToken cancel)
@@ -142,9 +137,10 @@ internal sealed class DemoFill(
         // A rule that is new to a hub follows what happens from then on: the one that gives standing must be there before the first seat.
         await player.CatchUp(cancel);
         var staff = Cast.PersonaOf(Cast.Staff);
-        await Join(staff, firstDay.ToString(FirstCommand, CultureInfo.InvariantCulture))(cancel);
+        await Join(staff, firstDay.ToString(DemoDay.FirstCommand, CultureInfo.InvariantCulture))(cancel);
         var others = Personas.All.Except([staff, Follower]).Concat(Personas.Delegates);
-        await AllOf([.. LeagueSeed.Acts(this), .. others.Select(persona => Join(persona))], cancel);
+        var league = LeagueSeed.Acts(this, California.Day(clock.GetUtcNow()));
+        await AllOf([.. league, .. others.Select(persona => Join(persona))], cancel);
 
         // Before anyone is seated, since whoever joins a private roster stays hidden.
         foreach (var caucus in League.Groups.Where(group => group.Kind == GroupKind.Caucus && group.Group != Personas.PrivateCaucus))

@@ -30,8 +30,12 @@ internal sealed class DemoUpcoming(DemoPlayer player, MeetingQueries meetings, T
                 scenes.Add(next);
         }
 
-        if (content.Hearings.FirstOrDefault(hearing => hearing.IsLive) is { } live && !await IsThere(live))
-            scenes.Add(live);
+        foreach (var live in content.Hearings.Where(hearing => hearing is { IsLive: true, Acts.IsEmpty: false }))
+        {
+            if (!await IsThere(live))
+                scenes.Add(live);
+        }
+
         var acts = (onlyHearings ? [] : await NeverHeld(content, today, cancel)).Concat(DemoAct.Numbered("upcoming", scenes, content));
         List<string> refusals = [];
         foreach (var together in acts.GroupBy(act => act.At).OrderBy(together => together.Key))

@@ -1,32 +1,67 @@
 using CalCities.Collab.Mail;
 using CalCities.Collab.Security;
+using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace CalCities.Collab.Demo;
 
 internal static class DemonstrationHosting
 {
     /// <summary>Fills the hub before it answers, where settings ask for a demonstration. After AddCluster.</summary>
-    /// <exception cref="StartRefusedException">Actors are asked for in a real hub.</exception>
+    /// <exception cref="StartRefusedException">A real hub has a setting of the demonstration.</exception>
     public static void AddDemonstration(this IHostApplicationBuilder builder)
     {
-        var (services, hasActors) = (builder.Services, Demonstration.Switch(builder.Configuration, "Demo:Actors"));
-        if (!Demonstration.Asked(builder.Configuration))
+        var (services, settings) = (builder.Services, builder.Configuration);
+        var (hasActors, hasDate) = (Demonstration.Switch(settings, "Demo:Actors"), !string.IsNullOrEmpty(settings["Demo:Date"]));
+        if (!Demonstration.Asked(settings))
         {
             if (hasActors is true)
                 throw new StartRefusedException("Demo:Actors works only in a demonstration. Remove it, or set it to false.");
+            if (hasDate)
+                throw new StartRefusedException("Demo:Date works only in a demonstration. Remove it.");
             return;
         }
 
+        var files = new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.IsSmall(settings));
+        files.ReadAhead(AddClock(services, wantsOwnDay: !hasDate && !files.IsSmall).GetUtcNow());
+        services.AddOptions<CookieAuthenticationOptions>(CookieAuthenticationDefaults.AuthenticationScheme)
+            .PostConfigure<DemoClock>(UseMachineClock);
+        services.AddSingleton(files).AddSingleton<DemoTiles>();
+        services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddSingleton<DemoArrival>().AddHostedService<DemoFill>();
+        if (settings.GetSection("Mail").Get<MailSettings>() is not { IsSet: true })
+            services.AddSingleton<DemoMailbox>().PostConfigure<MailSettings>(mail => mail.Inbox.Address = DemoMailbox.HubAddress);
+        if (hasActors is false)
+            return;
+        services.AddSingleton<DemoAudience>().AddSingleton<DemoStage>().AddSingleton<DemoActors>();
+        services.AddHostedService(all => all.GetRequiredService<DemoActors>());
+    }
+
+    /// <summary>For a command of the program. By the real clock, it would pass all of the demonstration's deadlines at once.</summary>
+    public static void AddDemonstrationClock(this IHostApplicationBuilder builder)
+    {
+        if (Demonstration.Asked(builder.Configuration))
+            AddClock(builder.Services, wantsOwnDay: false);
+    }
+
+    private static DemoClock AddClock(IServiceCollection services, bool wantsOwnDay)
+    {
         var real = services.Last(service => service.ServiceType == typeof(TimeProvider) && !service.IsKeyedService)
             .ImplementationInstance as TimeProvider ?? TimeProvider.System;
-        new DemoClock(real).AddTo(services);
-        var files = new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true);
-        files.ReadAhead(real.GetUtcNow());
-        services.AddSingleton(files);
-        services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddHostedService<DemoFill>();
-        if (builder.Configuration.GetSection("Mail").Get<MailSettings>() is not { IsSet: true })
-            services.AddSingleton<DemoMailbox>().PostConfigure<MailSettings>(mail => mail.Inbox.Address = DemoMailbox.HubAddress);
-        if (hasActors is not false)
-            services.AddSingleton<DemoAudience>().AddSingleton<DemoStage>().AddHostedService<DemoActors>();
+        var clock = new DemoClock(real);
+        clock.AddTo(services);
+        services.AddHostedService(all => ActivatorUtilities.CreateInstance<DemoDay>(all, wantsOwnDay));
+        return clock;
+    }
+
+    /// <summary>Browsers and SignalR end a sign-in by the machine's clock. The hub still ends a short session by its own.</summary>
+    private static void UseMachineClock(CookieAuthenticationOptions cookie, DemoClock clock)
+    {
+        if (!clock.HasOwnDay)
+            return;
+        cookie.TimeProvider = clock.Machine;
+        cookie.Events.OnSigningIn = signIn =>
+        {
+            signIn.Properties.ExpiresUtc = clock.Machine.GetUtcNow() + cookie.ExpireTimeSpan;
+            return Task.CompletedTask;
+        };
     }
 }

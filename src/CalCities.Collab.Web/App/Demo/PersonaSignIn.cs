@@ -21,10 +21,14 @@ internal static class PersonaSignIn
         var pass = await grains.GetGrain<IAccessGrain>(found.Slug).Begin(Device.Of(http.Request), "persona");
         await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
         var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName);
-        if (Tour.Find(tour) is { } guided)
+        if (http.RequestServices.GetService<DemoArrival>() is { } arrival)
         {
-            user.Identities.Single().AddClaim(new(Tour.Claim, guided.Id));
-            returnUrl = await guided.Prepare(user.Caller(), http.RequestServices) ?? returnUrl;
+            await arrival.Calm(new(found.Slug), http.RequestAborted);
+            if (Tour.All.FirstOrDefault(one => one.Id == tour && one.Persona == found.Slug) is { } guided)
+            {
+                (var taken, returnUrl) = await arrival.Begin(guided, http.RequestAborted);
+                user.Identities.Single().AddClaim(taken.ToClaim());
+            }
         }
 
         await http.SignInAsync(user, new AuthenticationProperties { IsPersistent = false });

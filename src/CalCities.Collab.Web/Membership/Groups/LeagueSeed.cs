@@ -20,8 +20,10 @@ internal static class LeagueSeed
     }
 
     /// <summary>Every group with its allotments and powers, and every city with its council; independent of each other.</summary>
-    public static IEnumerable<Func<CancellationToken, Task<long>>> Acts(ISender door) =>
-        League.Groups.Select(group => Found(door, group)).Concat(CityList.All.Select(city => Register(door, city)));
+    /// <param name="today">For a demonstration, whose league may be founded before the day of the list.</param>
+    public static IEnumerable<Func<CancellationToken, Task<long>>> Acts(ISender door, DateOnly? today = null) =>
+        League.Groups.Select(group => Found(door, group))
+            .Concat(CityList.All.Select(city => Register(door, city, today < AsOf ? today.Value : AsOf)));
 
     private static Func<CancellationToken, Task<long>> Found(ISender door, LeagueGroup group) => async cancel =>
     {
@@ -42,13 +44,13 @@ internal static class LeagueSeed
         return allotted.Append(position).Max();
     };
 
-    private static Func<CancellationToken, Task<long>> Register(ISender door, ListedCity city) => async cancel =>
+    private static Func<CancellationToken, Task<long>> Register(ISender door, ListedCity city, DateOnly since) => async cancel =>
     {
         var register = new CityCommand.Register(city.Name, city.County, city.Division);
         if (await door.Send(city.City, $"register-{city.City}", register, cancel) == 0)
             return 0;
         if (city.IsMember)
-            await door.Send(city.City, $"admit-{city.City}", new CityCommand.Admit(AsOf), cancel);
+            await door.Send(city.City, $"admit-{city.City}", new CityCommand.Admit(since), cancel);
         // Last, so that a city with a size is a complete one.
         return await door.Send(city.City, $"council-{city.City}", new CityCommand.SizeBody(LocalBody.Council, city.Council), cancel);
     };

@@ -65,8 +65,9 @@ public static class SignInEndpoints
     // A page is sent to sign in and back, the start page to the front door; a program or a circuit is told plainly.
     private static Task Redirect(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
+        var front = context.HttpContext.RequestServices.GetService<Demo.Demonstration>()?.FrontPage ?? "/welcome";
         if (HttpMethods.IsGet(context.Request.Method) && !Security.OriginCheck.IsLive(context.Request.Path) && !context.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase))
-            context.Response.Redirect(context.Request.Path == "/" ? "/welcome" : context.RedirectUri);
+            context.Response.Redirect(context.Request.Path == "/" ? front : context.RedirectUri);
         else
             context.Response.StatusCode = status;
         return Task.CompletedTask;

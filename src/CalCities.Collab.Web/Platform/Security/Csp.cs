@@ -5,7 +5,7 @@ namespace CalCities.Collab.Security;
 /// <summary>The Content-Security-Policy: scripts only from this host, and the import map by a nonce of the request's own.</summary>
 internal static class Csp
 {
-    private static readonly object NonceKey = new();
+    private static readonly object NonceKey = new(), FramesKey = new();
 
     /// <summary>The nonce of this request, 128 random bits.</summary>
     public static string CspNonce(this HttpContext http)
@@ -14,6 +14,13 @@ internal static class Csp
             http.Items[NonceKey] = nonce = Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
         return nonce;
     }
+
+    /// <summary>Lets this page show the hub's own pages in frames, and be shown in theirs.</summary>
+    public static void AllowOwnFrames(this HttpContext http) => http.Items[FramesKey] = true;
+
+    public static string PolicyOf(HttpContext http) => http.Items.ContainsKey(FramesKey)
+        ? Policy(http.CspNonce()).Replace("frame-ancestors 'none'", "frame-ancestors 'self'; frame-src 'self'", StringComparison.Ordinal)
+        : Policy(http.CspNonce());
 
     // base-uri 'none' would block Blazor's <base>; MudBlazor writes style attributes, hence 'unsafe-inline' for styles alone.
     public static string Policy(string nonce) =>

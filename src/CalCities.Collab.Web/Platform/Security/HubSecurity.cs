@@ -73,7 +73,7 @@ internal static class HubSecurity
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
         if (!IsPartOfAPage(http))
         {
-            headers.ContentSecurityPolicy = Csp.Policy(http.CspNonce());
+            headers.ContentSecurityPolicy = Csp.PolicyOf(http);
             headers["Referrer-Policy"] = "same-origin";
             headers["Cross-Origin-Opener-Policy"] = "same-origin";
             headers["Permissions-Policy"] = "camera=(), microphone=(), geolocation=(), payment=(), usb=(), browsing-topics=()";

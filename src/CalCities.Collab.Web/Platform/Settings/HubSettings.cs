@@ -36,6 +36,8 @@ internal static class HubSettings
             "On while neither a database nor Hub:Address is set.") { Form = Form.Switch },
         new("Demo:Small", "Fills the demonstration with a dozen bills and a few groups’ business, as tests do.", "true",
             "It has all of its content.") { Form = Form.Switch },
+        new("Demo:Date", "Gives a new demonstration the real clock, for current imports or calendars. A real hub refuses it.", "today",
+            "A new one starts on March 11, 2026, unless it is small.") { Form = new("today", value => value is "today") },
         new("Demo:Actors", "Simulated officials post, report and vote while the demonstration is in use. A real hub refuses it.", "false",
             "On in a demonstration.") { Form = Form.Switch },
 

@@ -16,6 +16,7 @@ namespace CalCities.Collab.Demo;
 public sealed class DemoAfterImportTests
 {
     // The demonstration has these two with more versions, and quotes made-up words of the first. The second is imported as a law.
+    private static readonly BillId Opposed = new("202520260AB306");
     private static readonly BillId Quoted = new("202520260AB1018"), Enacted = new("202520260SB594");
     private static readonly BillId OnlyImported = new("202520260ACR9003");
 
@@ -37,9 +38,9 @@ public sealed class DemoAfterImportTests
 
         Assert.Equal(imported, (string[])[await Record(hub, Quoted), await Record(hub, Enacted)]);
         var player = hub.Services.GetRequiredService<DemoPlayer>();
-        Assert.Equal(0, (await player.Ask(CountId.Of(TourSteps.Opposed).Stream)).Version);
+        Assert.Equal(0, (await player.Ask(CountId.Of(Opposed).Stream)).Version);
         Assert.Equal(0, (await player.Ask(new AcquaintancesId("4").Stream)).Version);
-        Assert.NotEmpty((await hub.Services.GetRequiredService<LetterQueries>().SentOn(TourSteps.Opposed, Cancel)).Rows);
+        Assert.NotEmpty((await hub.Services.GetRequiredService<LetterQueries>().SentOn(Opposed, Cancel)).Rows);
         await DebateAndVote(hub.Services.GetRequiredService<DemoClock>(), player);
         var position = await View<PositionView, PositionEvent>(hub, PositionId.Of(OnlyImported).Stream);
         Assert.Equal(Position.Support, Assert.Single(position.Words).Words.Position);

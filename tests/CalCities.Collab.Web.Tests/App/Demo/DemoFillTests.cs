@@ -23,11 +23,11 @@ public sealed class DemoFillTests : IDisposable
     private string Database(string name) => $"Data Source={Path.Combine(folder, name)}";
 
     /// <summary>A hub with the demonstration's clock, which the test fills itself.</summary>
-    private static Task<TestHub> Unfilled(string database) => TestHub.Start(database, host =>
+    private static Task<TestHub> Unfilled(string database, (string, string)[]? settings = null) => TestHub.Start(database, host =>
     {
         host.AddDemonstration();
         host.Services.Remove(host.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(DemoFill)));
-    }, On);
+    }, settings is null ? On : [.. settings, ("Demo:Actors", "false")]);
 
     private static DemoFill Fill(TestHub hub, IDoor door)
     {
@@ -112,13 +112,31 @@ public sealed class DemoFillTests : IDisposable
         Assert.Equal(0, await Count(hub));
     }
 
-    [Fact]
-    public async Task A_real_hub_does_not_start_with_actors()
+    [Theory]
+    [InlineData("Demo:Actors", "true", "Demo:Actors works only in a demonstration. Remove it, or set it to false.")]
+    [InlineData("Demo:Date", "today", "Demo:Date works only in a demonstration. Remove it.")]
+    public async Task A_real_hub_refuses_the_demonstrations_settings(string setting, string value, string refusal)
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(
-            () => TestHub.Start(Database("real.db"), host => host.AddDemonstration(), ("Demo:Actors", "true")));
+            () => TestHub.Start(Database("real.db"), host => host.AddDemonstration(), (setting, value)));
 
-        Assert.Equal("Demo:Actors works only in a demonstration. Remove it, or set it to false.", refused.Message);
+        Assert.Equal(refusal, refused.Message);
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("today", false)]
+    public async Task Only_an_empty_demonstration_gets_its_own_day_and_only_without_a_date(string? date, bool hasOwnDay)
+    {
+        await using (var hub = await Unfilled(Database("day.db"), [("Demo:Enabled", "true"), ("Demo:Date", date ?? "")]))
+        {
+            var today = California.Day(hub.Services.GetRequiredService<DemoClock>().GetUtcNow());
+            Assert.Equal(hasOwnDay, today == new DateOnly(2026, 3, 11));
+            await hub.Found("eq", "A group from before");
+        }
+
+        await using var existing = await Unfilled(Database("day.db"), [("Demo:Enabled", "true")]);
+        Assert.False(existing.Services.GetRequiredService<DemoClock>().HasOwnDay);
     }
 
     [Fact]

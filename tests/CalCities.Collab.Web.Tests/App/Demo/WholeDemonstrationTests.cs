@@ -1,4 +1,6 @@
+using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -24,34 +26,38 @@ public sealed class WholeDemonstrationTests : IDisposable
     private DemoStage stage = null!;
     private DemoActors actors = null!;
     private string page = "/bills";
-    private MemberId looking = Visitor;
+
+    private DateTimeOffset Now => Get<DemoClock>().GetUtcNow();
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task It_has_a_past_and_others_act_while_someone_looks_and_a_month_later_there_is_still_something_ahead()
     {
-        // So that the test's minutes stay within one day.
-        var now = clock.GetUtcNow();
-        clock.Later = California.At(California.Day(now).AddDays(1), new(10, 0)) - now;
         await using (var first = await Start())
         {
+            Assert.InRange(Now, DemoDay.FirstMorning, DemoDay.FirstMorning.AddHours(1));
             await ThePastIsWhole();
             await NobodyActsUnseenOrPaused();
-            using (audience.Enter(() => new(looking, page), () => { }))
+            await AFirstVisitHasLittleUnread();
+            using (audience.Enter(() => new(Visitor, page), () => { }))
             {
                 await AColleagueAnswersOnce();
-                await TheVoteWaitsForTheVisitor();
+                await TheDebatesMotionBecomesThePosition();
+                await AVoteDoesNotWaitForever();
                 await EverythingComesToAnEnd();
             }
 
+            clock.Later += TimeSpan.FromDays(30);
+            await Send(FollowingId.Of(Visitor), new FollowingCommand.FollowBills([new("202520260AB1018")]));
             await first.StopAsync(Cancel);
         }
 
-        clock.Later += TimeSpan.FromDays(31);
+        clock.Later += TimeSpan.FromDays(1000);
         await using var later = await Start();
-        var meetings = (await Get<MeetingQueries>().Current(Cancel)).Coming(clock.GetUtcNow());
-        Assert.DoesNotContain(meetings, row => California.Day(row.Starts) < California.Day(clock.GetUtcNow()));
+        Assert.Equal(new DateOnly(2026, 4, 10), California.Day(Now));
+        var meetings = (await Get<MeetingQueries>().Current(Cancel)).Coming(Now);
+        Assert.DoesNotContain(meetings, row => California.Day(row.Starts) < California.Day(Now));
         var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group);
         Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
         var hearing = Content().Hearings.First(one => one.IsLive);
@@ -91,6 +97,17 @@ public sealed class WholeDemonstrationTests : IDisposable
         Assert.Equal((head, null), (await Head(), audience.News));
     }
 
+    private async Task AFirstVisitHasLittleUnread()
+    {
+        var (inbox, marks) = (Get<InboxQueries>(), Get<IGrainFactory>().GetGrain<IInboxGrain>(Visitor.Value));
+        var rows = (await inbox.Of(Visitor, Cancel)).Rows.DistinctBy(row => row.ReadKey, StringComparer.Ordinal).ToList();
+        await Get<DemoArrival>().Calm(Visitor, Cancel);
+
+        var upTo = (await marks.Marks()).UpTo;
+        Assert.InRange(rows.Count, 10, 200);
+        Assert.InRange(rows.Count(row => row.Position > upTo), 1, 5);
+    }
+
     private async Task AColleagueAnswersOnce()
     {
         page = $"/threads/{Debate}";
@@ -105,28 +122,40 @@ public sealed class WholeDemonstrationTests : IDisposable
         Assert.Single(view.Posts, post => post.Author == Visitor);
     }
 
-    private async Task TheVoteWaitsForTheVisitor()
+    private async Task TheDebatesMotionBecomesThePosition()
     {
-        var meeting = Assert.Single((await Get<MeetingQueries>().Current(Cancel)).Rows, row => row.IsLive).Meeting;
-        Assert.Equal(0, (await Session()).Votes.LastVote);
+        await actors.Prepare(Tour.Story, Cancel);
+        var (meeting, proposed) = (audience.Meeting!.Value, (await stage.Read(Debate, Cancel)).View!.Proposals[0].Words);
+        await Pass(seconds: 30);
+        Assert.Equal((proposed, null), ((await Session()).Top?.Words, (await Session()).Vote));
+        Assert.All((await Session()).Results, done => Assert.False(done.Vote.HasAnswered(Visitor)));
 
         page = $"/meetings/{meeting}";
-        await Send(meeting, new MeetingCommand.CheckIn(Visitor, Visitor, IsRemote: true));
-        await Pass(seconds: 90);
+        await Pass(seconds: 50);
         var waiting = await Session();
         Assert.Equal([Visitor], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
-
-        await Send(meeting, new MeetingCommand.Cast(1, Visitor, Choice.Yes, Wording: 1));
+        await Send(meeting, new MeetingCommand.Cast(waiting.Vote!.Vote, Visitor, Choice.No, waiting.Vote.Wording));
         await Pass(seconds: 1);
-        Assert.True(Assert.Single((await Session()).Results).IsAdopted);
+        Assert.True((await Session()).Results[^1].IsAdopted);
 
-        looking = new("follower");
-        await Pass(seconds: 100);
-        Assert.Equal(2, (await Session()).Results.Length);
-        Assert.Null((await stage.Read(meeting, Cancel)).View!.BallotOf(2, Visitor));
-
-        async Task<Session> Session() => (await stage.Read(meeting, Cancel)).View!.Session!;
+        page = Story.BillPage;
+        await Pass(seconds: 6);
+        Assert.Equal(proposed, (await stage.Read(PositionId.Of(Story.Bill), Cancel)).View!.InForce?.Words);
     }
+
+    private async Task AVoteDoesNotWaitForever()
+    {
+        await actors.Prepare(Tour.Vote, Cancel);
+        var (meeting, vote) = (audience.Meeting!.Value, (await Session()).Vote!.Vote);
+        page = $"/meetings/{meeting}";
+        await Pass(seconds: 95);
+
+        var results = (await Session()).Results;
+        Assert.DoesNotContain(Visitor.Value, results.Single(done => done.Vote.Vote == vote).Vote.Ballots.Keys);
+        Assert.Distinct(results.Select(done => done.Vote.Ballots.Values.Count(choice => choice == Choice.No)));
+    }
+
+    private async Task<Session> Session() => (await stage.Read(audience.Meeting!.Value, Cancel)).View!.Session!;
 
     /// <summary>The hearing is heard to its last bill, and the meeting adjourns once it is deserted.</summary>
     private async Task EverythingComesToAnEnd()
@@ -164,7 +193,7 @@ public sealed class WholeDemonstrationTests : IDisposable
     private async Task<long> Head() => (await Get<DemoPlayer>().Ask(Debate.Stream)).Version
         + (await Get<DemoPlayer>().Ask(Content().Hearings.First(hearing => hearing.IsLive).Stream)).Version;
 
-    private DemoContent Content() => Get<DemoFiles>().Read(new(California.Day(clock.GetUtcNow()), clock.GetUtcNow()));
+    private DemoContent Content() => Get<DemoFiles>().Read(new(California.Day(Now), Now));
 
     private async Task<WebApplication> Start()
     {

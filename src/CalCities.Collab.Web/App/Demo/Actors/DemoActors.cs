@@ -2,8 +2,9 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
-using static System.FormattableString;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Demo;
 
@@ -12,12 +13,12 @@ internal sealed class DemoActors(
     DemoAudience audience, DemoStage stage, DemoFiles files, MeetingQueries meetings, IGrainFactory grains, TimeProvider clock,
     Broadcasts broadcasts, ILogger<DemoActors> logger) : PeriodicJob(TimeSpan.FromSeconds(1), clock, logger)
 {
-    private const int MeetingsADay = 3, ThreadsAtOnce = 8;
+    private const int ThreadsAtOnce = 8;
 
     private static readonly TimeSpan Typing = TimeSpan.FromSeconds(5), BetweenOtherThreads = TimeSpan.FromSeconds(45);
 
-    /// <summary>Time enough to post the live meeting's agenda before it starts.</summary>
-    private static readonly TimeSpan Notice = TimeSpan.FromSeconds(20);
+    /// <summary>The first page reports its watchers once a second.</summary>
+    private static readonly TimeSpan FrontStays = TimeSpan.FromSeconds(3);
 
     /// <summary>The live meeting adjourns when nobody has looked for this long.</summary>
     private static readonly TimeSpan Deserted = TimeSpan.FromMinutes(10);
@@ -27,35 +28,91 @@ internal sealed class DemoActors(
 
     private readonly Dictionary<MemberId, DateTimeOffset> lastSeen = [];
     private readonly Dictionary<ThreadId, DateTimeOffset> typingSince = [];
+    private readonly LiveMeeting meeting = new(stage, audience, meetings);
+    private readonly SemaphoreSlim turn = new(1);
     private DemoContent? today;
     private DateTimeOffset lastLook, nextOtherThread;
-    private bool mayBeInSession = true;
+    private bool hasSeenBill;
     private int otherThreads;
 
     protected override Task RunOnce(CancellationToken cancel) => Act(cancel);
 
     /// <summary>Does what is due this second.</summary>
-    internal async Task Act(CancellationToken cancel)
+    internal Task Act(CancellationToken cancel) => InTurn(async moment =>
     {
-        var watching = broadcasts.Members().Select(one => new DemoVisitor(one.Member, $"/{one.Stream.Type}s/{one.Stream.Key}"));
-        var moment = new DemoMoment(Clock.GetUtcNow(), [.. audience.Visitors, .. watching]);
-        foreach (var visitor in moment.Visitors)
-            lastSeen[visitor.Member] = moment.Now;
-        moment = moment with { Recent = [.. lastSeen.Where(seen => moment.Now - seen.Value < Reserved).Select(seen => seen.Key)] };
-        var day = California.Day(moment.Now);
-        if (mayBeInSession && moment.Now - lastLook > Deserted)
-            await EndMeetings(Content(), moment, cancel);
+        if (moment.Now - lastLook > Deserted)
+            await meeting.End(Content(moment), moment, cancel);
         if (moment.Visitors.IsEmpty)
             return;
         lastLook = moment.Now;
         if (audience.IsPaused)
             return;
-        var content = Content() with { Now = moment.Now };
+        var content = Content(moment);
         await Hear(content, moment, cancel);
-        await Meet(content, moment, cancel);
+        await meeting.GoOn(content, moment, cancel);
         await Discuss(content, moment, cancel);
+        await TakePosition(moment, cancel);
+    }, cancel);
 
-        DemoContent Content() => today = today?.FirstDay == day ? today : files.Read(new(day, moment.Now));
+    /// <summary>Brings the meeting to where this tour begins, and lets paused actors go on.</summary>
+    internal Task Prepare(Tour tour, CancellationToken cancel) => InTurn(async moment =>
+    {
+        lastLook = lastSeen[new(tour.Persona)] = moment.Now;
+        audience.Pause(false);
+        await Hear(Content(moment), moment, cancel);
+        await meeting.Prepare(tour, Content(moment), moment, cancel);
+    }, cancel);
+
+    public override void Dispose()
+    {
+        turn.Dispose();
+        base.Dispose();
+    }
+
+    private async Task InTurn(Func<DemoMoment, Task> act, CancellationToken cancel)
+    {
+        await turn.WaitAsync(cancel);
+        try
+        {
+            await act(Look());
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    private DemoMoment Look()
+    {
+        var now = Clock.GetUtcNow();
+        var watching = broadcasts.Members().Select(one => new DemoVisitor(one.Member, $"/{one.Stream.Type}s/{one.Stream.Key}"));
+        DemoVisitor[] atFront = now - audience.FrontSeen < FrontStays ? [new(new(""), DemoFront.Path)] : [];
+        var moment = new DemoMoment(now, [.. audience.Visitors, .. watching, .. atFront]);
+        foreach (var visitor in moment.Visitors)
+            lastSeen[visitor.Member] = now;
+        return moment with { Recent = [.. lastSeen.Where(seen => now - seen.Value < Reserved).Select(seen => seen.Key)] };
+    }
+
+    private DemoContent Content(DemoMoment moment)
+    {
+        var day = California.Day(moment.Now);
+        today = today?.FirstDay == day ? today : files.Read(new(day, moment.Now));
+        return today with { Now = moment.Now };
+    }
+
+    /// <summary>After the committee's vote on the story's bill, staff take its position once a visitor has seen the bill's page.</summary>
+    private async Task TakePosition(DemoMoment moment, CancellationToken cancel)
+    {
+        var id = PositionId.Of(Story.Bill);
+        if (!moment.IsOpen(Story.BillPage) || moment.IsVisitor(Cast.Staff) || stage.IsResting(id.Stream, moment))
+            return;
+        var (view, version, _) = await stage.Read(id, cancel);
+        if (Story.Vote(view) is not { Standing: ResolutionStanding.Adopted } vote || view!.InForce?.At >= vote.At)
+            return;
+        var take = new PositionCommand.TakeUnderPolicy(vote.Words, "Neighbors should be heard in public before a landfill is permitted");
+        var cue = hasSeenBill ? DemoCue.Of(Cast.Staff, take, rest: 60) : new([], Rest: 3);
+        hasSeenBill = !hasSeenBill;
+        await stage.Play(cue, id.Stream, version, Story.BillPage, moment, cancel);
     }
 
     private async Task Discuss(DemoContent content, DemoMoment moment, CancellationToken cancel)
@@ -74,7 +131,7 @@ internal sealed class DemoActors(
     {
         ["", "threads", var thread] => [new ThreadId(thread)],
         ["", "bills", var bill] => content.Threads.Where(thread => thread.Bill?.Value == bill).Select(thread => thread.Id),
-        _ => [],
+        _ => page == DemoFront.Path ? [Story.Debate] : [],
     };
 
     private async Task Write(ThreadId thread, DemoContent content, DemoMoment moment, bool isWatched, CancellationToken cancel)
@@ -96,67 +153,29 @@ internal sealed class DemoActors(
         await stage.Play(cue, thread.Stream, version, $"/threads/{thread}", moment, cancel);
     }
 
-    /// <summary>Goes on with the first of today's hearings that isn't over.</summary>
+    /// <summary>Goes on with the first of today's hearings that isn't over, and with the story's while its page is open.</summary>
     private async Task Hear(DemoContent content, DemoMoment moment, CancellationToken cancel)
     {
-        foreach (var hearing in content.Hearings.Where(one => one.IsLive).TakeWhile(one => !stage.IsResting(one.Stream, moment)))
+        var live = content.Hearings.Where(one => one.IsLive).ToLookup(one => one.Committee == Story.Committee);
+        foreach (var hearing in live[true].Where(one => !stage.IsResting(one.Stream, moment)))
+            await GoOn(hearing, content, moment, isDue: moment.IsOpen($"/hearings/{hearing.Id}"), cancel);
+        foreach (var hearing in live[false])
         {
-            var (view, version, _) = await stage.Read(hearing.Id, cancel);
-            if (view is null)
-            {
-                await stage.Play(DemoAct.Numbered("live", [hearing], content), hearing.Stream, moment, cancel);
+            audience.Hearing = hearing.Id;
+            if (stage.IsResting(hearing.Stream, moment) || await GoOn(hearing, content, moment, isDue: true, cancel))
                 return;
-            }
-
-            if (HearingCues.Next(hearing.Id, view, await stage.MadeUpLegislature(), moment) is { } cue)
-            {
-                await stage.Play(cue, hearing.Stream, version, $"/hearings/{hearing.Id}", moment, cancel);
-                return;
-            }
         }
     }
 
-    /// <summary>Goes on with the first of today's meetings that isn't over.</summary>
-    private async Task Meet(DemoContent content, DemoMoment moment, CancellationToken cancel)
+    /// <summary>False if nothing was to be done.</summary>
+    private async Task<bool> GoOn(DemoHearing hearing, DemoContent content, DemoMoment moment, bool isDue, CancellationToken cancel)
     {
-        if (content.LiveMeeting is not { } plan)
-            return;
-        mayBeInSession = true;
-        var ids = Enumerable.Range(1, MeetingsADay)
-            .Select(number => new MeetingId(Invariant($"{plan.Id}-{content.FirstDay:yyyyMMdd}-{number}")));
-        foreach (var id in ids.TakeWhile(id => !stage.IsResting(id.Stream, moment)))
-        {
-            var (view, version, _) = await stage.Read(id, cancel);
-            if (view is { IsSitting: false })
-                continue;
-            if (view is null)
-                await Begin(plan with { Id = id, Starts = moment.Now + Notice }, moment, cancel);
-            else if (MeetingCues.Next(view, moment) is { } cue)
-                await stage.Play(cue, id.Stream, version, $"/meetings/{id}", moment, cancel);
-            return;
-        }
-    }
-
-    private async Task Begin(DemoMeeting meeting, DemoMoment moment, CancellationToken cancel)
-    {
-        var present = Cast.Of(meeting.Group).Where(moment.IsFree).Where((_, place) => place % 8 != 7);
-        var acts = meeting.Planned(moment.Now, moment.Now).Concat(meeting.Opened(present))
-            .Select((act, place) => act with { Id = new(Invariant($"begin-{place}")) });
-        if (moment.IsFree(meeting.Presides))
-            await stage.Play(acts, meeting.Stream, moment, cancel);
-    }
-
-    private async Task EndMeetings(DemoContent content, DemoMoment moment, CancellationToken cancel)
-    {
-        mayBeInSession = false;
-        if (content.LiveMeeting is not { } plan)
-            return;
-        var rows = (await meetings.Of(plan.Group, cancel)).Rows;
-        foreach (var row in rows.Where(row => row.IsLive && row.Meeting.Value.StartsWith(plan.Id.Value, StringComparison.Ordinal)))
-        {
-            var (view, version, _) = await stage.Read(row.Meeting, cancel);
-            if (view is not null && MeetingCues.End(view) is { } cue)
-                await stage.Play(cue, row.Meeting.Stream, version, "", moment, cancel);
-        }
+        var (view, version, _) = await stage.Read(hearing.Id, cancel);
+        if (view is null)
+            return await stage.Play(DemoAct.Numbered("live", [hearing], content), hearing.Stream, moment, cancel);
+        if (!isDue || HearingCues.Next(hearing.Id, view, await stage.MadeUpLegislature(), moment) is not { } cue)
+            return false;
+        await stage.Play(cue, hearing.Stream, version, $"/hearings/{hearing.Id}", moment, cancel);
+        return true;
     }
 }

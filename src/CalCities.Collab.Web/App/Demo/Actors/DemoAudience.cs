@@ -19,6 +19,14 @@ internal sealed class DemoAudience
 
     public DemoNews? News { get; private set; }
 
+    /// <summary>What the actors are playing, for the first page's tiles.</summary>
+    public Meetings.MeetingId? Meeting { get; set; }
+
+    public Hearings.HearingId? Hearing { get; set; }
+
+    /// <summary>When somebody last had the first page open. Nobody is signed in there.</summary>
+    public DateTimeOffset FrontSeen { get; set; }
+
     public ImmutableArray<DemoVisitor> Visitors => [.. seats.Keys.Select(seat => seat.Visitor()).OfType<DemoVisitor>()];
 
     /// <summary>Counts a page in until the result is disposed. Its visitor is null while the browser is away.</summary>

@@ -19,6 +19,15 @@ internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor
     /// <summary>Personas that a visitor had lately, and may come back to from a static page or a locked phone.</summary>
     public ImmutableHashSet<MemberId> Recent { get; init; } = [];
 
+    /// <summary>A tour is about to begin, so the meeting waits for nobody.</summary>
+    public bool IsHurried { get; init; }
+
+    /// <summary>The bill to call next, whatever the agenda's order.</summary>
+    public Bills.BillId? Wanted { get; init; }
+
+    /// <summary>The tour that began a short while ago. Its visitor may still be on her way to the meeting.</summary>
+    public Tour? Expected { get; init; }
+
     public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);
 
     /// <summary>Whether actors may act as this persona. A tour's steps are left for whoever takes it.</summary>

@@ -23,17 +23,18 @@ internal sealed class DemoStage(
         await topics.Read(id, await Presence.StandingOf(grains, Cast.Staff) is { } staff ? new(Cast.Staff, staff) : null, cancel);
 
     /// <summary>The ids come from the version that the cue answers, so two hosts that play the same cue record it once.</summary>
-    public async Task Play(DemoCue cue, StreamId stream, long version, string page, DemoMoment moment, CancellationToken cancel)
+    public async Task<bool> Play(DemoCue cue, StreamId stream, long version, string page, DemoMoment moment, CancellationToken cancel)
     {
         var acts = cue.Acts.Select((act, place) => new DemoAct(moment.Now, act.By, stream, act.Command)
         {
             Id = new(string.Create(CultureInfo.InvariantCulture, $"live-{version}-{place}")),
         });
         if (!await Play(acts, stream, moment, cancel))
-            return;
+            return false;
         restsUntil[stream] = moment.Now.AddSeconds(cue.Rest);
         if (cue.News.Length > 0)
             audience.Tell(new(cue.News, page));
+        return true;
     }
 
     /// <summary>False if any was refused.</summary>

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Demo;
 /// <summary>Someone in the room reports a hearing, bill by bill.</summary>
 internal static class HearingCues
 {
-    /// <summary>A hearing that was listed for an earlier hour than this is over.</summary>
+    /// <summary>A hearing that was listed for an earlier hour than this is over, unless somebody opens its page.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(3);
 
     /// <summary>Null when the hearing is over.</summary>
@@ -17,21 +17,22 @@ internal static class HearingCues
     {
         var began = California.At(hearing.Day, view.When.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue);
         var bill = view.UpNow ?? view.Bills.FirstOrDefault(one => one is { IsDone: false, Standing: HearingStanding.Set });
-        if (bill is null || view.IsCancelled || moment.Now - began > Longest)
+        var isOpen = moment.IsOpen($"/hearings/{hearing}");
+        if (bill is null || view.IsCancelled || (moment.Now - began > Longest && !isOpen))
             return null;
 
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;
-        var isWatched = new[] { "/", "/hearings", $"/hearings/{hearing}", $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
+        var isWatched = new[] { "/", "/hearings", DemoFront.Path, $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
         var members = legislature is null ? null : HearingMembers.Of(hearing, view.Committee, legislature);
         var roll = OpenRoll.Of(bill);
         if (roll is not null && members is not null && NextVote(bill, members, roll.IsOnCall) is { } vote)
-            return DemoCue.Of(reporter, vote, rest: roll.IsOnCall ? 20 : 2);
+            return DemoCue.Of(reporter, vote, rest: !roll.IsOnCall ? 2 : isOpen ? 8 : 20);
 
         var next = roll is null ? new(StepAfter(bill), null, null, "") : Result(bill, members);
         HearingCommand report = next.Ayes is null
             ? new HearingCommand.Report(bill.Bill, next)
             : new HearingCommand.ReportRoll(bill.Bill, bill.Round, next);
-        return DemoCue.Of(reporter, report, rest: isWatched && next.Kind != MomentKind.OnCall ? 12 : 30) with
+        return DemoCue.Of(reporter, report, rest: next.Kind == MomentKind.RollOpened ? 2 : isOpen || isWatched ? 12 : 30) with
         {
             News = $"{bill.Number} in {view.Committee}: {next.InWords()}",
         };
@@ -49,7 +50,7 @@ internal static class HearingCues
     private static HearingCommand.MarkVote? NextVote(BillHeard bill, HearingMembers members, bool isOnCall) =>
         (from member in members.All.Index()
          where member.Item.BallotIn(RollMark.VotesOn(bill)) == Ballot.NotVoting
-         where isOnCall || bill.Item % 2 == 0 || member.Index % 3 != 2
+         where isOnCall || bill.Item % 2 == 1 || member.Index % 3 != 2
          orderby isOnCall ? -member.Index : member.Index
          let ballot = (member.Index + bill.Item) % 4 == 0 ? Ballot.No : Ballot.Aye
          select new HearingCommand.MarkVote(bill.Bill, bill.Round, member.Item.Key, ballot)).FirstOrDefault();

@@ -6,33 +6,44 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Demo;
 
-/// <summary>The live meeting goes from one roll call to the next. A vote opens only while somebody has its page open.</summary>
+/// <summary>The live meeting goes from one roll call on a bill to the next. If a visitor presides, actors only move and vote.</summary>
 internal static class MeetingCues
 {
-    /// <summary>Seconds between the last actor's ballot and the result, in which a visitor can check in and vote.</summary>
-    private const int LastCall = 30;
+    /// <summary>A vote stays open this long for newcomers, unless a visitor has voted in it.</summary>
+    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(45);
 
-    /// <summary>Null while the actors wait for a visitor.</summary>
-    public static DemoCue? Next(MeetingView view, DemoMoment moment)
+    /// <summary>After this, the chair no longer waits for a visitor's ballot.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(90);
+
+    /// <summary>Null while the actors wait.</summary>
+    public static DemoCue? Next(MeetingView view, DemoMeeting script, DemoMoment moment)
     {
         if (view.State is not Meeting.Sitting(var plan, { Phase: Phase.InSession, Roll.Presiding: { } chair } session))
             return null;
         if (!plan.InTime)
             return End(view);
+        var page = $"/meetings/{view.Meeting}";
+        var isChaired = !moment.IsHurried && (moment.Visitors.Contains(new(chair, page)) || moment.Expected == Tour.Chair);
+        var item = ItemOf(script, plan.Find(session.Item ?? 0));
         if (session.Vote is { } vote)
         {
-            var waiting = Waiting(session, vote);
-            if (waiting.Any(moment.IsFree))
-                return Ballots(vote, [.. waiting.Where(moment.IsFree)]);
-            if (waiting.Any(moment.IsVisitor))
-                return null;
-        }
-        else if (session.Top is not null && !moment.IsOpen($"/meetings/{view.Meeting}"))
-        {
-            return null;
+            bool Acts(MemberId seat) => moment.IsFree(seat) || (seat == chair && !isChaired);
+            return Ballots(session, vote, item, Acts, moment.IsHurried ? int.MaxValue : moment.IsOpen(page) ? 4 : 1)
+                ?? (isChaired ? null : Close(session, vote, chair, moment));
         }
 
-        return moment.IsVisitor(chair) ? null : OfChair(plan, session, chair, moment);
+        if (isChaired)
+            return OfMembers(session, item, moment);
+        if (session.Top is not { } motion)
+            return WouldDistract(session, page, moment) ? null : CallNext(plan, session, script, chair, moment);
+        if (!motion.IsTakenUp)
+            return OfMembers(session, item, moment);
+        if (moment.Expected == Tour.Story && item?.Bill == Story.Bill && !moment.IsOpen(page))
+            return null;
+        return DemoCue.Of(chair, new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall), rest: 1) with
+        {
+            News = $"{plan.GroupName} is voting: {item?.Title}",
+        };
     }
 
     /// <summary>Ends a meeting that everybody has left, or whose agenda came too late to be acted on.</summary>
@@ -48,47 +59,82 @@ internal static class MeetingCues
         return new([.. acts, (chair, new MeetingCommand.Adjourn())], Rest: 0);
     }
 
-    private static DemoCue Ballots(BallotBox vote, List<MemberId> actors)
-    {
-        var ballots = actors.Take(2).Select((seat, place) =>
-            (seat, (ICommand)new MeetingCommand.Cast(vote.Vote, seat, ChoiceOf(actors.Count - place + vote.Vote), vote.Wording)));
-        return new([.. ballots], Rest: actors.Count <= 2 ? LastCall : 0);
+    /// <summary>A new vote would call a visitor who is checked in, and has gone on to something else.</summary>
+    private static bool WouldDistract(Session session, string page, DemoMoment moment) =>
+        !moment.IsHurried && !moment.IsOpen(DemoFront.Path)
+        && (moment.Expected == Tour.Story || (!moment.IsOpen(page) && session.Taking.Any(seat => moment.IsVisitor(seat.Holder))));
 
-        static Choice ChoiceOf(int turn) => turn % 6 == 0 ? Choice.No : turn % 17 == 0 ? Choice.Abstain : Choice.Yes;
+    private static DemoItem? ItemOf(DemoMeeting script, AgendaItem? item) =>
+        script.Items.FirstOrDefault(one => one.Bill == item?.Text.Bill);
+
+    /// <summary>Null once all actors have voted. Others dissent in each vote, and the noes come in among the ayes.</summary>
+    private static DemoCue? Ballots(Session session, BallotBox vote, DemoItem? item, Func<MemberId, bool> acts, int atOnce)
+    {
+        var seats = session.Taking.Select(seat => seat.Holder).Where(acts).Index().ToList();
+        var dissent = seats.OrderBy(seat => seat.Item == session.Top?.Mover || seat.Item == session.Top?.Second)
+            .ThenBy(seat => ((seat.Index * 17) + (vote.Vote * 11)) % 41).Select(seat => seat.Item).ToList();
+        var (noes, abstentions) = (item?.No ?? 0, item?.Abstain ?? 0);
+        ImmutableArray<(MemberId, ICommand)> ballots =
+        [
+            .. from seat in seats.Select(seat => seat.Item).Where(seat => !vote.HasAnswered(seat)).Take(atOnce)
+               let place = dissent.IndexOf(seat)
+               let choice = place < noes ? Choice.No : place < noes + abstentions ? Choice.Abstain : Choice.Yes
+               select (seat, (ICommand)new MeetingCommand.Cast(vote.Vote, seat, choice, vote.Wording)),
+        ];
+        return ballots.IsEmpty || vote.Method != VoteMethod.RollCall ? null : new(ballots, Rest: 0);
     }
 
-    private static DemoCue? OfChair(MeetingPlan plan, Session session, MemberId chair, DemoMoment moment)
+    private static DemoCue? Close(Session session, BallotBox vote, MemberId chair, DemoMoment moment)
     {
-        if (session.Vote is { } vote)
-        {
-            return Waiting(session, vote) is { IsEmpty: false } gone
-                ? DemoCue.Of(chair, new MeetingCommand.MarkAllSilent(vote.Vote, gone), rest: 1)
-                : DemoCue.Of(chair, new MeetingCommand.CloseVote(vote.Vote), rest: 8);
-        }
+        var seats = session.Taking.Select(seat => seat.Holder).ToLookup(vote.HasAnswered);
+        var isAwaited = seats[false].Any(seat => moment.IsVisitor(seat) || moment.Expected?.Persona == seat.Value);
+        var staysOpen = isAwaited ? Longest : seats[true].Any(seat => seat != chair && moment.IsVisitor(seat)) ? TimeSpan.Zero : Shortest;
+        if (!moment.IsHurried && moment.Now - vote.Opened < staysOpen)
+            return null;
+        return seats[false].Any()
+            ? DemoCue.Of(chair, new MeetingCommand.MarkAllSilent(vote.Vote, [.. seats[false]]), rest: 1)
+            : DemoCue.Of(chair, new MeetingCommand.CloseVote(vote.Vote), rest: 12);
+    }
 
+    /// <summary>Members move what is due once the chair has heard the public, and second what is moved.</summary>
+    private static DemoCue? OfMembers(Session session, DemoItem? item, DemoMoment moment)
+    {
+        if (Movers(session, moment) is not [var mover, var second, ..])
+            return null;
         if (session.Top is { } motion)
         {
-            return DemoCue.Of(chair, new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall), rest: 1) with
-            {
-                News = $"{plan.GroupName} is voting: {plan.Find(session.Item ?? 0)?.Text.Title}",
-            };
+            var seconder = motion.Mover == second ? mover : second;
+            return motion.IsTakenUp ? null : DemoCue.Of(seconder, new MeetingCommand.SecondMotion(motion.Motion, seconder), rest: 1);
         }
 
-        var called = plan.Items.FirstOrDefault(item => !session.Business.IsFinished(item.Item) && item.Item != session.Item);
-        if (called is not { Text.Recommends: { } words })
-            return DemoCue.Of(chair, new MeetingCommand.Adjourn(), rest: 60) with { News = $"{plan.GroupName} has adjourned" };
-        var members = session.Taking.Select(seat => seat.Holder).Where(seat => seat != chair && moment.IsFree(seat)).Skip(called.Item * 2);
-        return members.ToList() is not [var mover, var second, ..] ? null : new(
+        var isDue = session.Business is { Stage: >= Stage.Motion } or { Stage: not Stage.PublicComment, Up.IsCommentHeard: true };
+        return isDue && item?.Words is { } words && !WasVotedOn(session, session.Item ?? 0)
+            ? DemoCue.Of(mover, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words), rest: 2)
+            : null;
+    }
+
+    private static DemoCue? CallNext(MeetingPlan plan, Session session, DemoMeeting script, MemberId chair, DemoMoment moment)
+    {
+        var called = plan.Items.FirstOrDefault(one => !WasVotedOn(session, one.Item) && !session.Business.IsFinished(one.Item)
+            && ItemOf(script, one)?.Words is not null && (moment.Wanted ?? one.Text.Bill) == one.Text.Bill);
+        if (called is null)
+            return DemoCue.Of(chair, new MeetingCommand.Adjourn(), rest: 0) with { News = $"{plan.GroupName} has adjourned" };
+        if (Movers(session, moment, called.Item) is not [var mover, var second, ..])
+            return null;
+        (MemberId, ICommand)[] call = called.Item == session.Item ? [] : [(chair, new MeetingCommand.CallItem(called.Item))];
+        return new(
         [
-            (chair, new MeetingCommand.CallItem(called.Item)),
+            .. call,
             (chair, new MeetingCommand.OpenStage(Stage.PublicComment)),
-            (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words) { SecondedBy = second }),
-        ], Rest: 4)
+            (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, ItemOf(script, called)!.Words!) { SecondedBy = second }),
+        ], Rest: 3)
         {
             News = $"{plan.GroupName} is about to vote: {called.Text.Title}",
         };
     }
 
-    private static ImmutableArray<MemberId> Waiting(Session session, BallotBox vote) =>
-        [.. session.Taking.Select(seat => seat.Holder).Where(seat => !vote.HasAnswered(seat))];
+    private static bool WasVotedOn(Session session, int item) => session.Results.Any(done => done.Stands && done.Motion.IsOn(item));
+
+    private static List<MemberId> Movers(Session session, DemoMoment moment, int? item = null) =>
+        [.. session.Taking.Select(seat => seat.Holder).Where(moment.IsFree).Skip((item ?? session.Item ?? 0) * 2)];
 }

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Demo;
 /// <summary>In a thread, colleagues answer a visitor, agree with what is new, and write the posts that the content has for later.</summary>
 internal static class ThreadCues
 {
-    public const int MaxReplies = 5;
+    public const int MaxReplies = 50;
 
     private const string ReplyPrefix = "reply-";
 
@@ -30,10 +30,10 @@ internal static class ThreadCues
         {
             var given = view.Posts.Count(post => post.Id.Value.StartsWith(ReplyPrefix, StringComparison.Ordinal));
             var asked = recent.LastOrDefault(post => moment.IsVisitor(post.Author));
-            if (asked is null || given >= Math.Min(MaxReplies, replies.Length))
+            if (asked is null || given >= MaxReplies || replies.IsEmpty)
                 return null;
             var id = Numbered(ReplyPrefix, asked.Number);
-            var reply = new ThreadCommand.Post(id, asked.InReplyTo ?? asked.Id, null, Stance.None, replies[given], []);
+            var reply = new ThreadCommand.Post(id, asked.InReplyTo ?? asked.Id, null, Stance.None, replies[given % replies.Length], []);
             return view.Find(id) is null ? DemoCue.Of(colleagues[asked.Number * 7 % colleagues.Length], reply, rest: 3) : null;
         }
 

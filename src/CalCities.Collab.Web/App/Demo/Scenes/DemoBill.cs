@@ -6,8 +6,16 @@ namespace CalCities.Collab.Demo;
 /// <summary>A real bill as it stood on its last day here. Its texts and analyses, if it has any, are made up.</summary>
 internal sealed record DemoBill(
     BillId Bill, string Subject, ImmutableArray<DemoAuthor> Authors, ImmutableArray<string> History, ImmutableArray<DemoText> Texts,
-    ImmutableArray<DemoAnalysis> Analyses)
+    ImmutableArray<DemoAnalysis> Analyses) : IDemoScene
 {
+    public DemoBill Before(DateOnly day) => this with { History = History.RemoveAll(step => DayOf(step) >= day) };
+
+    /// <summary>A step that came after the league was founded reaches it the next morning, as an extract would.</summary>
+    public IEnumerable<DemoAct> Play(DemoContent content) =>
+        from day in History.Select(DayOf).Where(day => day >= content.Founded).Select(day => DemoCalendar.Shift(day, 1)).Distinct()
+        select new DemoAct(Kernel.California.At(day, new(7, 30)), null, Bill.Stream,
+            async player => await Before(day).Command(content, player, CancellationToken.None));
+
     /// <summary>What an extract of its last day would have said.</summary>
     public BillObservation Observation(DemoContent content)
     {
@@ -42,6 +50,9 @@ internal sealed record DemoBill(
 
         return new BillCommand.Observe(seen);
     }
+
+    private static DateOnly DayOf(string step) =>
+        DateOnly.ParseExact(step.Split(' ')[0], "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
 }
 
 /// <summary>Last is the name that the Legislature uses, which is the whole name where two share a surname.</summary>

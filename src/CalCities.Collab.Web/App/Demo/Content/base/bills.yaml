@@ -9,7 +9,7 @@ committees:
 - { code: CX16, name: Natural Resources, short: NAT. RES., districts: [17, 23, 30, 4, 43, 56, 69, 2, 15, 28, 41, 54] }
 - { code: CX32, name: Privacy and Consumer Protection, short: P. & C.P. }
 - { code: CX19, name: Revenue and Taxation, short: REV. & TAX. }
-- { code: CX05, name: Environmental Safety and Toxic Materials, short: E.S. & T.M. }
+- { code: CX05, name: Environmental Safety and Toxic Materials, short: E.S. & T.M., districts: [9, 12, 19, 32, 44, 57, 66] }
 - { code: CX22, name: Transportation, short: TRANS. }
 - { code: CS61, name: Appropriations, short: APPR. }
 - { code: CS44, name: Education, short: ED. }

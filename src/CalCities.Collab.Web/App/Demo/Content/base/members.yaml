@@ -10,7 +10,6 @@ scripts:
   - { at: -4 17:30, by: eq-member-09, do: following.follow, with: { subject: bill/202520260SB72 } }
   - { by: eq-member-09, do: following.follow, with: { subject: bill/202520260AB306 } }
 
-# Without SB 594, which a tour asks to follow.
 - stream: bill-list/city-priorities
   acts:
   - { at: -1 17:30, by: eq-chair, do: lists.create, with: { name: City priorities, sharing: { city: eq-chair } } }

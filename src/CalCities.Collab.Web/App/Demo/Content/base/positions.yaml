@@ -120,7 +120,6 @@ letters:
     The league opposes AB 306. Cities change building standards to meet the fire, flood and heat that their own residents face.
 
     We ask the committee to keep that authority in local hands.
-  to: { kind: Committee, code: CX10, name: Assembly Housing and Community Development Committee }
   answers:
   - field: What would your city lose? Give a fact or a number
     texts:

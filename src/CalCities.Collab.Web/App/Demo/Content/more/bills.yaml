@@ -9,7 +9,7 @@ committees:
 - { code: CS66, name: Military and Veterans Affairs, short: M. & V.A. }
 - { code: CS72, name: Public Safety, short: PUB. S. }
 - { code: CS74, name: Human Services, short: HUMAN S. }
-- { code: CS75, name: Housing, short: HOUSING }
+- { code: CS75, name: Housing, short: HOUSING, districts: [11, 2, 3, 13, 19, 24, 27, 33, 36, 38, 40] }
 - { code: CS83, name: Revenue and Taxation, short: REV. & TAX. }
 - { code: CX08, name: Health, short: HEALTH }
 - { code: CX14, name: Labor and Employment, short: L. & E. }
@@ -22,6 +22,21 @@ committees:
 - { code: CX81, name: Emergency Management, short: E.M. }
 
 bills:
+# More steps of two bills in base. SB 72 stops short of becoming law, since the groups here still debate it.
+- bill: AB 306
+  history:
+  - 2025-03-12 do-pass CX25 12-0
+  - 2025-03-19 do-pass 14-0
+  - 2025-04-01 passed 71-0
+  - 2025-04-23 referred CS75 CS82
+- bill: SB 72
+  history:
+  - 2025-04-08 do-pass CS61 6-0
+  - 2025-04-28 suspense
+  - 2025-05-23 do-pass 5-0
+  - 2025-06-03 passed 37-0
+  - 2025-07-01 do-pass CX25
+
 - bill: AB 762
   subject: "Disposable, battery-embedded vapor inhalation device: prohibition."
   authors:

@@ -2,7 +2,7 @@
 scripts:
 - stream: bill/202520260RULE1
   acts:
-  - at: -15 09:15
+  - at: -45 09:15
     by: staff
     do: bills.enter
     with:
@@ -16,7 +16,7 @@ scripts:
         recipient: "CalRecycle\n1001 I Street\nSacramento, CA 95814"
   - by: staff
     do: bills.note
-    with: { on: -15, text: "Draft regulations are open for public comment. (The dates here are made up for the demonstration.)" }
+    with: { on: -45, text: "Draft regulations are open for public comment. (The dates here are made up for the demonstration.)" }
 
 - stream: position/202520260RULE1
   acts:

@@ -1,8 +1,8 @@
-# So that "Following" has something for the main personas. The tour's council member has yet to follow SB 594.
+# So that "Following" has something for the main personas.
 scripts:
 - stream: following/eq-member-12
   acts:
-  - { at: -61 10:15, by: eq-member-12, do: following.follow-bills, with: { bills: [AB 762, SB 601, AB 306, AB 956, SB 72] } }
+  - { at: -61 10:15, by: eq-member-12, do: following.follow-bills, with: { bills: [SB 594, AB 762, SB 601, AB 306, AB 956] } }
 - stream: following/eq-member-01
   acts:
   - { at: -61 10:15, by: eq-member-01, do: following.follow-bills, with: { bills: [SB 594, SB 601, AB 306, SB 72] } }

@@ -1,12 +1,12 @@
 # What happens while someone is looking.
 replies:
-- Thanks for adding this. I'd like staff to cover it in their report.
+- Thanks for adding this. It helps to know where your city stands before we vote.
 - Good to hear from another city on this. I'll run it by our city manager and report back.
 - That's useful. Has your council talked about it yet?
 - I hadn't thought of it that way. Please bring it up at the meeting, too.
 - Thanks. I'll pass this along to our division.
 
-# None of its business is a bill, so no position changes however often it meets.
+# "no" and "abstain" count among about 35 members. The story's bill comes last, unless its tour asks for it.
 liveMeeting:
   id: eq-live
   group: eq
@@ -16,24 +16,17 @@ liveMeeting:
   starts: now
   place: { address: "1400 K Street, Sacramento", video: "https://video.example.org/environmental-quality", hasCaptions: true }
   items:
+  - { kind: Action, title: "AB 66: a second way out in a wildfire", bill: AB 66, recommends: { position: Support }, no: 9, abstain: 1 }
   - kind: Action
-    title: Survey on organic waste costs
-    recommends: { text: Ask staff to survey member cities on what organic waste collection costs them }
-  - kind: Action
-    title: Working group on wildfire
-    recommends: { text: Form a working group of seven members on home hardening and defensible space }
-  - kind: Action
-    title: Invitation to CalRecycle
-    recommends: { text: Invite CalRecycle to brief the committee on the packaging rules at its next meeting }
-  - kind: Action
-    title: Guide to zero-emission fleets
-    recommends: { text: Ask staff to prepare a short guide to buying zero-emission trucks for small cities }
-  - kind: Action
-    title: Joint session on stormwater
-    recommends: { text: Hold a joint session with Revenue and Taxation on paying for stormwater projects }
-  - kind: Action
-    title: Site visit
-    recommends: { text: Visit a water recycling plant as part of the committee’s next in-person meeting }
+    title: "SB 601: water permits"
+    bill: SB 601
+    recommends: { position: OpposeUnlessAmended, condition: to leave municipal stormwater and wastewater permits under current law }
+    no: 16
+    abstain: 1
+  - { kind: Action, title: "AB 762: disposable vapes", bill: AB 762, recommends: { position: Support }, no: 3 }
+  - { kind: Action, title: "SB 72: water supply targets", bill: SB 72, moved: { position: Support }, no: 18, abstain: 2 }
+  - { kind: Action, title: "AB 1153: illegal dumping", bill: AB 1153, recommends: { position: Support }, no: 6, abstain: 3 }
+  - { kind: Action, title: "SB 594: public hearings on new landfills", bill: SB 594, no: 13, abstain: 1 }
 
 # A meeting that begins when a visitor comes can't be noticed a day ahead.
 scripts:

@@ -2,7 +2,7 @@
 scripts:
 - stream: bill/202520260INIT1
   acts:
-  - at: -21 10:00
+  - at: -62 10:00
     by: staff
     do: bills.enter
     with:
@@ -21,7 +21,7 @@ scripts:
 
 - stream: bill/202520260SPON1
   acts:
-  - at: -18 09:30
+  - at: -60 09:30
     by: staff
     do: bills.enter
     with:

@@ -84,7 +84,7 @@ scripts:
 
 - stream: article/homelessness-funding
   acts:
-  - at: -11 11:05
+  - at: -101 11:05
     by: staff
     do: articles.publish
     with:

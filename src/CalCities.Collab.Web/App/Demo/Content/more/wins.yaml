@@ -2,7 +2,7 @@
 scripts:
 - stream: article/won-homelessness-funding
   acts:
-  - at: -11 11:30
+  - at: -101 11:30
     by: staff
     do: articles.publish
     with:
@@ -10,7 +10,7 @@ scripts:
         kind: Win
         title: Shelters and outreach funded for another year
         summary: The first budget proposal had nothing for local homelessness programs. Cities got the funding restored.
-        win: { year: 2026, dollars: 500000000 }
+        win: { year: 2025, dollars: 500000000 }
         body: |
           Mayors and council members showed legislators which shelters would close without state help. The final budget pays for interim housing, outreach and rental assistance.
 
@@ -20,7 +20,7 @@ scripts:
 
 - stream: article/won-street-funding
   acts:
-  - at: -55 10:00
+  - at: -103 10:00
     by: staff
     do: articles.publish
     with:
@@ -28,7 +28,7 @@ scripts:
         kind: Win
         title: Street repair money stays with cities
         summary: A proposal to borrow local road funds was dropped from the state budget.
-        win: { year: 2026, dollars: 85000000 }
+        win: { year: 2025, dollars: 85000000 }
         body: |
           The proposal would have delayed payments in the middle of the paving season. Public works directors listed the contracts that they would have had to cancel, and the Legislature rejected it.
 

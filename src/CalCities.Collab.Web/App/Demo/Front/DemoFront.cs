@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Security;
+using CalCities.Collab.Threads;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>The demonstration's first page. Anyone there may sign in as anyone, so it shows a members' debate to everybody.</summary>
+internal sealed class DemoFront : IRights
+{
+    public const string Path = "/demo", Events = "/demo/events";
+
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("in a demonstration", Relations.Anyone, WebRefusals.NotFound, $"page {Path}", $"GET {Events}"),
+        new("in a demonstration", Relations.SignedIn, WebRefusals.SignInFirst, "page /demo/phone/{Id}"),
+    ];
+
+    public static void Map(WebApplication app)
+    {
+        app.MapGet(Events, Watch).ExcludeFromDescription();
+        app.Use((http, next) =>
+        {
+            if (TourTaken.Of(http.User)?.Tour == Tour.Chair)
+                http.AllowOwnFrames();
+            return next(http);
+        });
+    }
+
+    private static Task Watch(HttpContext http, Broadcasts broadcasts) => http.RequestServices.GetService<DemoTiles>() is { } tiles
+        ? broadcasts.Serve<ThreadView, ThreadEvent, bool>(http, new Show(tiles), () => Task.FromResult<Admitted?>(new(null)))
+        : Results.NotFound().ExecuteAsync(http);
+
+    /// <summary>It follows the debate. The other two tiles are read again at each of its beats, once a second.</summary>
+    private sealed record Show(DemoTiles Tiles) : IShow<ThreadView, bool>
+    {
+        public StreamId Stream => Story.Debate.Stream;
+
+        public bool? AudienceOf(Actor? who, ThreadView view) => true;
+
+        public async ValueTask<IEnumerable<Part>> PartsFor(bool audience, ThreadView view, DateTimeOffset now) =>
+            (await Tiles.Read(CancellationToken.None)).Select(tile => Part.Of<DemoTile>(tile.Id, tile, (nameof(DemoTile.Of), tile)));
+    }
+}
