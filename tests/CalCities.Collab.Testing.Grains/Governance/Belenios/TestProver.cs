@@ -33,7 +33,7 @@ internal sealed class TestProver(string role, int seed)
         var cases = Enumerable.Range(0, max + 1).Select(at => new BeleniosProof(at == claimed ? BigInteger.Zero : Draw(), Draw())).ToList();
         var commitments = cases.SelectMany((proof, at) => at == claimed
             ? [BeleniosGroup.G.Power(nonce), publicKey.Power(nonce)]
-            : IntervalProof.Commitments(proof, publicKey, ciphertext, at));
+            : IntervalProof.Commitments(proof, new(publicKey), new(ciphertext.Alpha), new(ciphertext.Beta), at));
         var challenge = BeleniosProof.ChallengeOf(IntervalProof.Statement(context, ciphertext), commitments);
         cases[claimed] = Respond(challenge.Subtract(IntervalProof.SumOfChallenges(cases)).Mod(BeleniosGroup.Q), nonce, secret);
         return [.. cases];

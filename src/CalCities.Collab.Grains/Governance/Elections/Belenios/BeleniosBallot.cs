@@ -62,15 +62,15 @@ internal sealed record BeleniosBallot(
             return BeleniosFault.OutsideGroup;
         }
 
-        if (!Signature.Proves(SignatureStatement, Signature.Commitment(BeleniosGroup.G, Credential)))
+        if (!Signature.Proves(SignatureStatement, Signature.Commitment(Powers.OfG, new(Credential))))
         {
             return BeleniosFault.BadSignature;
         }
 
-        return ProofsHold(election.PublicKey) ? BeleniosFault.None : BeleniosFault.BadProof;
+        return ProofsHold(new(election.PublicKey)) ? BeleniosFault.None : BeleniosFault.BadProof;
     }
 
-    private bool ProofsHold(BigInteger publicKey) =>
+    private bool ProofsHold(Powers publicKey) =>
         Choices.Zip(ChoiceProofs).All(choice => IntervalProof.Holds(choice.Second, publicKey, ChoiceContext, choice.First))
         && IntervalProof.Holds(OverallProof, publicKey, OverallContext, Total);
 

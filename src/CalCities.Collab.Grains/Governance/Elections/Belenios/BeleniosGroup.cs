@@ -29,12 +29,10 @@ internal static class BeleniosGroup
 
     public static BigInteger Times(this BigInteger left, BigInteger right) => left.Multiply(right).Mod(P);
 
-    public static BigInteger Power(this BigInteger number, BigInteger exponent) => number.ModPow(exponent, P);
-
     /// <summary>Whether all numbers are in the group; every range is checked before the first exponentiation.</summary>
     public static bool Contains(params IReadOnlyList<BigInteger> numbers) =>
         numbers.All(number => number.SignValue > 0 && number.CompareTo(P) < 0)
-        && numbers.All(number => number.Power(Q).Equals(BigInteger.One));
+        && numbers.All(number => new Powers(number).To(Q).Equals(BigInteger.One));
 
     /// <summary>The challenge of a proof: the text's SHA-256 as a big-endian number, modulo Q.</summary>
     public static BigInteger Challenge(string text) => new BigInteger(1, SHA256.HashData(Encoding.UTF8.GetBytes(text))).Mod(Q);

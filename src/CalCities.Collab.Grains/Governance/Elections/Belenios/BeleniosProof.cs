@@ -12,7 +12,9 @@ internal sealed record BeleniosProof(BigInteger Challenge, BigInteger Response)
     public static string Write(BeleniosProof proof) => $$"""{"challenge":"{{proof.Challenge}}","response":"{{proof.Response}}"}""";
 
     /// <summary>What the prover must have committed to, if <paramref name="power"/> is the root raised to the secret.</summary>
-    public BigInteger Commitment(BigInteger root, BigInteger power) => root.Power(Response).Times(power.Power(Challenge));
+    public BigInteger Commitment(BigInteger root, BigInteger power) => Commitment(new Powers(root), new Powers(power));
+
+    public BigInteger Commitment(Powers root, Powers power) => root.To(Response).Times(power.To(Challenge));
 
     /// <summary>Whether the challenge is the hash of the statement and these commitments (sections 4.5, 4.14 and 4.18).</summary>
     public bool Proves(string statement, params IEnumerable<BigInteger> commitments) =>
