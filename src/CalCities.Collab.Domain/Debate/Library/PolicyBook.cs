@@ -15,7 +15,7 @@ public sealed record PolicyBook(
     int LastPolicy, ImmutableSortedDictionary<int, ImmutableArray<ImmutableArray<int>>> Places)
 {
     /// <summary>With its headings, an edition this long still fits the megabyte in which the log is read.</summary>
-    public const int MaxPolicies = 2_000;
+    public const int MaxPolicies = 5_000;
 
     public static PolicyBook Empty { get; } =
         new(California.Statehood, [], [], [], 0, ImmutableSortedDictionary<int, ImmutableArray<ImmutableArray<int>>>.Empty);
