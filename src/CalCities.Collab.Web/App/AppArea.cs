@@ -37,6 +37,7 @@ internal static class AppArea
         app.MapPersonaSignIn();
         Demo.DemoFront.Map(app);
         app.MapLiveHub();
+        EarlyPresses.Map(app);
         app.MapApi();
         app.MapRecords();
         app.MapFeeds();

@@ -116,6 +116,45 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task Without_a_circuit_a_first_ballot_is_recorded_by_HTTP_and_a_change_waits()
+    {
+        var member = SmallCommittee.Members[0];
+        await using var committee = await SmallCommittee.Found(hub.Address);
+        await committee.Meet(SmallCommittee.Moment.RollCall);
+        await using var phone = await Phone(reachesHub: true);
+        await phone.SignIn(member.Value, "/health/live");
+        await Open(phone, $"/meetings/{committee.Meeting}");
+
+        await Press(phone, "Yes");
+        await Assertions.Expect(Part(phone, "Vote").Locator(".receipt")).ToHaveTextAsync("Your vote of Yes is recorded.");
+        var change = await phone.Page.RunAndWaitForResponseAsync(() => Press(phone, "No"), "**/presses");
+
+        Assert.False(change.Ok);
+        await Assertions.Expect(Part(phone, "Vote").Locator(".unanswered")).ToContainTextAsync("No is");
+        Assert.Equal([new MeetingEvent.Voted(1, member, Choice.Yes) { HasBlindReceipt = true }], await committee.News());
+        await phone.Page.GotoAsync("about:blank");
+        await committee.VoidFirstVote();
+    }
+
+    [Fact]
+    public async Task Without_a_circuit_a_stance_is_recorded_by_HTTP_but_not_for_whoever_signed_in_since()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "A slow line");
+        await using var phone = await Phone(reachesHub: true);
+        await phone.SignIn("eq-chair", "/health/live");
+        await Open(phone, $"/threads/{thread}");
+
+        await Press(phone, "Oppose");
+        await Assertions.Expect(phone.Page.Locator(".stopped")).ToHaveTextAsync("“Oppose” is recorded.");
+        await phone.Page.EvaluateAsync("document.documentElement.dataset.member = 'eq-member-02'");
+        var another = await phone.Page.RunAndWaitForResponseAsync(() => Press(phone, "Support"), "**/presses");
+
+        Assert.False(another.Ok);
+        await Open(phone, $"/threads/{thread}");
+        await Assertions.Expect(Button(phone, "Oppose")).ToHaveAttributeAsync("aria-pressed", "true");
+    }
+
+    [Fact]
     public async Task A_post_goes_out_though_the_line_was_cut_while_the_circuit_started()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "A false start");
@@ -167,12 +206,14 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     /// <summary>On each of its pages the circuit is held back until <see cref="GoLive"/>.</summary>
-    private async Task<Visitor> Phone()
+    /// <param name="reachesHub">Presses by HTTP get through meanwhile.</param>
+    private async Task<Visitor> Phone(bool reachesHub = false)
     {
         var phone = await chromium.Visit(hub.Address, new(390, 844, ReadsFirstLook: true));
-        await phone.Page.AddInitScriptAsync("""
+        await phone.Page.AddInitScriptAsync($$"""
+            const passes = address => {{(reachesHub ? "address === '/presses'" : "false")}};
             const held = new Promise(go => { window.letGo = go; }), { fetch } = window;
-            window.fetch = (...asked) => held.then(() => fetch(...asked));
+            window.fetch = (...asked) => passes(asked[0]) ? fetch(...asked) : held.then(() => fetch(...asked));
             addEventListener('live', () => { window.liveAt = performance.now(); });
             """);
         await phone.Page.AddInitScriptAsync(Seen);

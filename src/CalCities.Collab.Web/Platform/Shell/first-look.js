@@ -20,6 +20,8 @@
     document.body.append(Object.assign(document.createElement('p'), { className: 'stopped', role: 'alert', textContent: sentence }));
   }
 
+  on('recorded', ({ detail }) => say(detail));
+
   // A page that can be read is taken for a live one.
   const overdue = setTimeout(() => say(`${refused ? `${refused}. ` : ''}This page is not live yet. If this lasts, reload it.`), 10_000);
 

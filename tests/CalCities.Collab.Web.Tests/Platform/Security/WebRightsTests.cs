@@ -54,7 +54,7 @@ public sealed class WebRightsTests
 
         Assert.Equal(withoutToken, byNeedOfToken[false].Order(StringComparer.Ordinal));
         Assert.Equal(
-            signingIn.Concat(downloads).Append("/briefings/{id}/acts").Order(StringComparer.Ordinal),
+            signingIn.Concat(downloads).Concat(["/briefings/{id}/acts", "/presses"]).Order(StringComparer.Ordinal),
             byNeedOfToken[true].Order(StringComparer.Ordinal));
     }
 

@@ -65,6 +65,20 @@ class PressQueue {
         return () => { if (this.send === send) this.send = null; };
     }
 
+    /**
+     * Before the page is live, tries another way with a press that waits alone. If that doesn't record it, it waits as before.
+     * @param {(command: any) => Promise<boolean>} record
+     */
+    async deliverEarly(record) {
+        const all = [...queues.values()].flatMap(queue => queue.waiting), [press] = this.waiting;
+        if (all.length !== 1 || !this.untried.has(press) || this.send || this.isSending) return;
+        this.isSending = true;
+        const isRecorded = await record(press.command).catch(() => false);
+        this.isSending = false;
+        if (isRecorded) this.store(this.waiting.filter(other => other !== press));
+        this.deliver();
+    }
+
     /** @param {Press[]} presses */
     store(presses) {
         this.waiting = presses;

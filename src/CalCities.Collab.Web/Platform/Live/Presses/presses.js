@@ -45,7 +45,33 @@ function enqueue(button) {
     if (!lastOnly && queue.waiting.at(-1)?.command.body === body) return;
     const label = [...button.childNodes].map(part => part.textContent?.trim()).find(Boolean);
     const where = button.closest('article')?.getAttribute('aria-label');
-    queue.add({ id: newId(), body }, button.dataset.name ?? `“${label}”${where ? ` (${where})` : ''}`, { lastOnly });
+    const name = button.dataset.name ?? `“${label}”${where ? ` (${where})` : ''}`;
+    queue.add({ id: newId(), body }, name, { lastOnly });
+    if (button.closest('#first-look')) queue.deliverEarly(command => recordByHttp(button, name, command));
+}
+
+/**
+ * The circuit takes seconds on a slow line. A press on the first look that the hub records shows that at once.
+ * @param {HTMLElement} button
+ * @param {string} name
+ * @param {{ id: string, body: string }} command
+ */
+async function recordByHttp(button, name, command) {
+    const token = '__RequestVerificationToken';
+    const body = new URLSearchParams({
+        ...command,
+        topic: button.closest('[data-topic]')?.getAttribute('data-topic') ?? '',
+        member: document.documentElement.dataset.member ?? '',
+        [token]: document.querySelector(`[name="${token}"]`)?.getAttribute('value') ?? '',
+    });
+    const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(2500) });
+    if (answer.status !== 204) return false;
+    if (!button.isConnected) return true;
+    for (const other of button.parentElement?.querySelectorAll('[aria-pressed]') ?? []) other.ariaPressed = `${other === button}`;
+    const receipt = button.closest('#ballot')?.querySelector('.receipt');
+    if (receipt) setText(receipt, `${name} is recorded.`);
+    else dispatchEvent(new CustomEvent('recorded', { detail: `${name} is recorded.` }));
+    return true;
 }
 
 /** Nothing is awaited once the module is loaded, because iOS opens its keyboard only during the press itself. @param {HTMLElement} root */
