@@ -23,6 +23,7 @@ committees:
 
 bills:
 # More steps of two bills in base. SB 72 stops short of becoming law, since the groups here still debate it.
+# The days of their referrals in the second house are not from those sources, and may be off.
 - bill: AB 306
   history:
   - 2025-03-12 do-pass CX25 12-0
@@ -35,7 +36,8 @@ bills:
   - 2025-04-28 suspense
   - 2025-05-23 do-pass 5-0
   - 2025-06-03 passed 37-0
-  - 2025-07-01 do-pass CX25
+  - 2025-06-09 referred CX24
+  - 2025-07-01 do-pass CX25 12-0
 
 - bill: AB 762
   subject: "Disposable, battery-embedded vapor inhalation device: prohibition."

@@ -282,7 +282,7 @@ threads:
   - by: eq-member-03
     stance: For
     text: Small coastal systems can't build a new supply on their own. If a target brings state money with it, I'm interested.
-  - by: eq-vice-chair
+  - by: eq-member-05
     text: That's enough interest to discuss it. I'll ask to have it pulled from consent.
 - id: ab306-local-standards
   group: eq

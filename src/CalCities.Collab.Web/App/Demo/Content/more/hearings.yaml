@@ -18,7 +18,6 @@ hearings:
   bills: [SB 601, SB 74, SB 329]
   acts:
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 601, moment: { kind: ItemUp } } }
-  - { by: staff, do: hearings.report, with: { bill: SB 601, moment: { kind: LeagueTestifies } } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "36", ballot: Aye } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "17", ballot: Aye } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "21", ballot: "No" } }

@@ -15,7 +15,7 @@ scripts:
 
           A house in a foothill canyon faces different risks than a house on a beach or over a fault. That is why California lets cities strengthen the state building code when local climate, geology or topography requires it. AB 306 would put that authority on hold for homes until 2031.
 
-          The league opposes the bill and is asking every member city to write to the Assembly Housing and Community Development Committee.
+          The league opposes the bill and is asking every member city to write to the Senate Housing Committee.
 
           # What the bill would do
 
@@ -35,7 +35,7 @@ scripts:
 
           1. **Ask your building official** which local standards the city has now and which it had planned to adopt.
           2. **Send a letter.** [Start from the league’s sample](/advocacy) and add one local example. A committee remembers a particular street or hillside better than a general objection.
-          3. **Call your Assembly member,** especially if they serve on the committee.
+          3. **Call your senator,** especially if they serve on the committee.
           4. **Follow the bill** so that you hear right away if it is amended or set for a hearing.
 
           If your council has not taken a position, check whether your legislative platform already allows the mayor to sign a letter. [Legislative Affairs](/contact) can help you prepare a staff report.
