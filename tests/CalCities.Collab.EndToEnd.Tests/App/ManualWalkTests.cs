@@ -148,7 +148,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await using var staff = await Reader("staff", member.Page.Url);
         await staff.Press("Confirm");
         await staff.Finds("Confirmed.");
-        await staff.Press("Hearings", "Letter deadlines");
+        await staff.Press("Hearings", "More", "Letter deadlines");
         await staff.Finds("Each committee sets its own deadline.");
         await staff.Pick("Assembly Appropriations");
         await staff.Sees("Correct it");

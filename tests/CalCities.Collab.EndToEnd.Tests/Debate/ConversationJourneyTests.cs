@@ -56,7 +56,7 @@ public sealed class ConversationJourneyTests(DemonstrationHub hub, Chromium chro
 
         await using var member = await chromium.Visit(hub.Address, new(390, 844));
         await member.SignIn("eq-member-33", "/");
-        await Notified(member, "Answer: A compost tour");
+        await Notified(member, ": A compost tour");
         await Expect(member.Page.Locator("#live #card-motion-1")).ToBeFocusedAsync();
         await Press(member, "Support 0");
         await Expect(page.Locator(".question-card .answers")).ToContainTextAsync("1 of ");

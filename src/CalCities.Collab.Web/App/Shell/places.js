@@ -43,7 +43,7 @@ function askIfMoved() {
 
 new MutationObserver(askIfMoved).observe(document.body, { subtree: true, attributeFilter: ['data-here'] });
 document.addEventListener('visibilitychange', () => { if (askedAt && !document.hidden) ask(); });
-addEventListener('live', show);
+for (const update of [askIfMoved, show]) addEventListener('live', update);
 askIfMoved();
 
 addEventListener('keydown', event => {
