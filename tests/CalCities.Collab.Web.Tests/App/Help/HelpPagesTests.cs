@@ -51,6 +51,20 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
         Assert.Equal("A letter being filled in, with its preview", letters.QuerySelector("article img")?.GetAttribute("alt"));
     }
 
+    [Theory]
+    [InlineData("my-bills", "Keep a list")]
+    [InlineData("saved-searches", "Save a search")]
+    [InlineData("what-changed", "Report to the council")]
+    [InlineData("from-debate-to-decision", "Where a debate stands")]
+    public async Task A_bookmark_of_a_merged_page_leads_to_its_section(string name, string heading)
+    {
+        using var visitor = await one.Host.Browser(null);
+        using var answer = await visitor.GetAsync(new Uri($"/help/{name}", UriKind.Relative), Cancel);
+        var to = answer.Headers.Location ?? answer.RequestMessage!.RequestUri!;
+
+        Assert.Equal([heading], (await visitor.Read(to.AbsolutePath)).Says(to.Fragment));
+    }
+
     [Fact]
     public async Task A_bookmark_of_the_demonstrations_page_leads_to_the_index_in_a_real_hub()
     {
