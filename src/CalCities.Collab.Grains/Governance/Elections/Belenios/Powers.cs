@@ -26,11 +26,10 @@ internal sealed class Powers
 
     public static Powers OfInverseOfG { get; } = new(BeleniosGroup.InverseOfG);
 
-    /// <exception cref="ArgumentOutOfRangeException">The exponent is negative, or has more than 256 bits.</exception>
     public BigInteger To(BigInteger exponent)
     {
-        ArgumentOutOfRangeException.ThrowIfNegative(exponent.SignValue);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(exponent.BitLength, Places * 4);
+        if (exponent.SignValue < 0 || exponent.BitLength > Places * 4)
+            throw new ArgumentOutOfRangeException(nameof(exponent), "It must have from 0 to 256 bits, and no sign.");
         var places = exponent.ToByteArrayUnsigned().Reverse().SelectMany(pair => new[] { pair % 16, pair / 16 })
             .Index().ToLookup(place => place.Item, place => place.Index);
 
