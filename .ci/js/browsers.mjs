@@ -15,10 +15,10 @@ const oldest = /** @type {const} */ ([['safari', 16.4], ['safari_ios', 16.4], ['
 
 // A browser without one of these ignores it, and the page still works.
 const optional = new Set([
-    '(scripting)', ':details-content', 'break-after: avoid', 'content-visibility', 'cursor: default', 'cursor: pointer', 'field-sizing',
-    'forced-color-adjust', 'orphans', 'overflow-clip-margin', 'print-color-adjust', 'resize', 'scroll-initial-target', 'scrollbar-gutter',
-    'scrollbar-width', 'text-wrap', 'widows', '[autocapitalize]', '[autocorrect]', 'details[name]', 'img[fetchpriority]',
-    'link[fetchpriority]', 'script[fetchpriority]',
+    '(scripting)', ':details-content', 'break-after: avoid', 'contain-intrinsic-size', 'content-visibility', 'cursor: default',
+    'cursor: pointer', 'field-sizing', 'forced-color-adjust', 'orphans', 'overflow-clip-margin', 'print-color-adjust', 'resize',
+    'scroll-initial-target', 'scrollbar-gutter', 'scrollbar-width', 'text-wrap', 'widows', '[autocapitalize]', '[autocorrect]',
+    'details[name]', 'img[fetchpriority]', 'link[fetchpriority]', 'script[fetchpriority]',
 ]);
 
 /** @param {Feature | undefined} feature @param {string} [prefix] Counts as support, where it is written too. */
