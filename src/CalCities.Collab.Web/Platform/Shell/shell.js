@@ -342,3 +342,8 @@ if (panel) {
         Blazor.start({ circuit: { reconnectionOptions } });
     });
 }
+
+// Only an iOS Home Screen app needs it. Unlike import(), a script element is there by the time that the page has loaded.
+if (navigator.standalone) {
+    document.head.append(Object.assign(document.createElement('script'), { type: 'module', src: import.meta.resolve('./downloads.js') }));
+}
