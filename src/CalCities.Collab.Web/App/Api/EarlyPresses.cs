@@ -37,7 +37,7 @@ internal sealed class EarlyPresses : IRights
     }
 
     private static ThreadCommand? Answer(string body, ThreadView? view, Viewer viewer) =>
-        view is not null && ThreadPress.Parse(body) is { Action: "agree" or "set-stance" or "set-support" or "pick" } press
+        view is not null && ThreadPress.Parse(body) is { Action: "agree" or "unagree" or "set-stance" or "set-support" or "pick" } press
             ? press.Commands(view, new(viewer.Member, RowRights.None, FirstUnread: null, Opened: []))?.SingleOrDefault()
             : null;
 

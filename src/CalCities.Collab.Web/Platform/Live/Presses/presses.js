@@ -67,10 +67,11 @@ async function recordByHttp(button, name, command) {
     const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(2500) });
     if (answer.status !== 204) return false;
     if (!button.isConnected) return true;
-    for (const other of button.parentElement?.querySelectorAll('[aria-pressed]') ?? []) other.ariaPressed = `${other === button}`;
+    const chosen = command.body.startsWith('unagree ') ? null : button;
+    for (const one of button.parentElement?.querySelectorAll('[aria-pressed]') ?? []) one.ariaPressed = `${one === chosen}`;
     const receipt = button.closest('#ballot')?.querySelector('.receipt');
     if (receipt) setText(receipt, `${name} is recorded.`);
-    else dispatchEvent(new CustomEvent('recorded', { detail: `${name} is recorded.` }));
+    else dispatchEvent(new CustomEvent('recorded', { detail: `${name} is ${chosen ? 'recorded' : 'taken back'}.` }));
     return true;
 }
 
