@@ -24,7 +24,19 @@ internal static class OnPage
     {
         await Assertions.Expect(visitor.Page.Locator("a.bell")).ToHaveAccessibleNameAsync(new Regex("new$"));
         await visitor.Page.Locator("a.bell").ClickAsync();
-        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }).First.ClickAsync();
+        await (await InInbox(visitor, visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }))).ClickAsync();
+    }
+
+    /// <summary>Waits for a row of the open inbox. One that arrives after the page has opened is behind "Show 1 new".</summary>
+    public static async Task<ILocator> InInbox(Visitor visitor, ILocator row)
+    {
+        var arrivals = visitor.Page.Locator("#live .queue button[value=arrivals]");
+        await Polling.Until("the inbox has the row", async () =>
+        {
+            await arrivals.EvaluateAllAsync<object>("buttons => buttons[0]?.click()");
+            return await row.First.IsVisibleAsync();
+        });
+        return row.First;
     }
 
     public static Task OpenTab(Visitor visitor, string name) =>

@@ -33,7 +33,7 @@ public sealed class CountTests(Chromium chromium)
         // Three presses: the notice, the number, and "I called".
         await using var mayor = await chromium.Visit(host.Address, new(390, 844));
         await mayor.SignIn("eq-chair", "/inbox");
-        await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }).ClickAsync();
+        await (await OnPage.InInbox(mayor, mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }))).ClickAsync();
         await Expect(mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Call the Capitol" }))
             .ToHaveAttributeAsync("href", "tel:+19165550104");
         await mayor.Page.GetByRole(AriaRole.Button, new() { Name = "I called" }).ClickAsync();
@@ -58,7 +58,7 @@ public sealed class CountTests(Chromium chromium)
         await Expect(staff.Page.GetByText("Counted as: Leaning no")).ToBeVisibleAsync();
         await Expect(mayor.Page.GetByLabel("A thank-you note to send")).ToBeVisibleAsync();
         await mayor.Page.GotoAsync("/inbox");
-        await Expect(mayor.Page.GetByText("Assemblymember for District 4 voted no on AB 306.")).ToBeVisibleAsync();
+        await OnPage.InInbox(mayor, mayor.Page.GetByText("Assemblymember for District 4 voted no on AB 306."));
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Count it again" }).ClickAsync();
         await Expect(Lean(staff, 4)).ToHaveValueAsync("LeaningNo");
         await staff.Leave();

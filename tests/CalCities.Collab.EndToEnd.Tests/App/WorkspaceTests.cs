@@ -121,7 +121,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await member.Page.GetByLabel("First post").FillAsync($"{mention}could you share it?");
         await Press(member, "Start the discussion");
         await asked.SignIn("delegate-002", "/inbox");
-        await Expect(asked.Page.GetByText("mentioned you in “Your hauling contract”")).ToBeVisibleAsync();
+        await OnPage.InInbox(asked, asked.Page.GetByText("mentioned you in “Your hauling contract”"));
         await member.Leave();
         await asked.Leave();
     }

@@ -220,7 +220,7 @@ public sealed class SecretBallotTests(Chromium chromium)
         var tracker = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(ballot))).TrimEnd('=');
         await Expect(voter.Page.GetByText(tracker)).ToBeVisibleAsync();
         await voter.Page.GotoAsync("/inbox");
-        await Expect(voter.Page.GetByText(tracker)).ToBeVisibleAsync();
+        await OnPage.InInbox(voter, voter.Page.GetByText(tracker));
         await voter.Leave();
     }
 

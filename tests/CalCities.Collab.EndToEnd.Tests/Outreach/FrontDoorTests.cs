@@ -44,7 +44,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Decide("board-president", "Appoint to Public Safety");
 
         await phone.Page.GotoAsync("/inbox");
-        await Shows(phone, "main", "You are appointed to Public Safety.");
+        await InInbox(phone, phone.Page.GetByText("You are appointed to Public Safety."));
         await phone.Leave();
 
         async Task Decide(string persona, string decision)

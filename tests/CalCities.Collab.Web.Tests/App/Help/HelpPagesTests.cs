@@ -85,7 +85,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     }
 
     [Theory]
-    [InlineData("bills", "Follow a bill")]
+    [InlineData("bills", "Follow bills")]
     [InlineData("hearings", "Plan for hearings and report from them")]
     [InlineData("letters", "Write a letter")]
     [InlineData("meetings", "Take part in a meeting")]

@@ -284,7 +284,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
             person.Program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer",
                 (await host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", mayWrite: false, TestClock.Now.AddDays(1))).Secret);
             await person.Screen.WaitForAssertionAsync(() => Assert.Contains("Please vote now.", person.Screen.Markup, StringComparison.Ordinal), Patience);
-            await person.Today.WaitForAssertionAsync(() => Assert.DoesNotContain("role=\"status\"", person.Today.Markup, StringComparison.Ordinal), Patience);
+            await person.Today.WaitForAssertionAsync(() => Assert.Empty(person.Today.FindAll(".skeleton")), Patience);
             await person.Meetings.WaitForAssertionAsync(() => Assert.Contains("June meeting", person.Meetings.Markup, StringComparison.Ordinal), Patience);
             return person;
         }

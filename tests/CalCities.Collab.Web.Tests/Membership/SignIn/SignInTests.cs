@@ -46,7 +46,7 @@ public sealed class SignInTests
         using var signedOut = await browser.Submit("/signin", "/signout");
         using var after = await browser.Open("/");
 
-        Assert.Equal(("/signin", "/welcome"), (signedOut.Headers.Location!.OriginalString, after.Headers.Location!.OriginalString));
+        Assert.Equal(("/signin", "/demo"), (signedOut.Headers.Location!.OriginalString, after.Headers.Location!.OriginalString));
     }
 
     [Fact]
