@@ -23,9 +23,16 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
         await count.ClickAsync();
         await desk.Loaded();
+        var boxWasPressed = new TaskCompletionSource();
+        await desk.Page.RouteAsync("**/composer.*js", async script =>
+        {
+            await boxWasPressed.Task;
+            await script.ContinueAsync();
+        });
         await desk.Page.Locator($"main a[href='/threads/{thread}']").ClickAsync();
         await Expect(desk.Page.Locator("h1")).ToHaveTextAsync("Unread in the side bar");
         await desk.WritingBox().ClickAsync();
+        boxWasPressed.SetResult();
         await Press(desk, "Link");
         await Press(desk, "Link");
         await Expect(desk.WritingBox()).ToHaveValueAsync("[link text](https://)");

@@ -130,6 +130,7 @@ class Composer {
         });
         // The box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.
         on(box, 'focusin input click', () => root.toggleAttribute('data-open', true));
+        if (document.activeElement === box) root.toggleAttribute('data-open', true);   // it was pressed before this script came
         on(window, 'click', ({ target }) => { if (!target.closest('.dock, .composer')) root.removeAttribute('data-open'); }, true);
     }
 
