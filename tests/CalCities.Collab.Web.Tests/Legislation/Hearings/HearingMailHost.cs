@@ -85,7 +85,8 @@ public abstract class HearingMailHost : IAsyncLifetime
         await CaughtUp();
         var sources = Host.Services.GetServices<IMailSource>().Where(source => source is InboxMailSource or WeeklyMailSource).ToList();
         await Task.WhenAll(sources.Concat(sources).Select(source => source.QueueDue(default)));
-        // The sender takes the email that expires last after all others.
+        // The sender takes the email that expires last after all others. Those queued in one millisecond expire together.
+        Clock.Later += TimeSpan.FromMilliseconds(1);
         await Get<IOutbox>().Send(new(null, "last", "last@city.example", "Last", "The end.", DateTimeOffset.MaxValue));
         List<ReceivedMail> mails = [];
         while (await server.Next() is { Subject: not "Last" } mail)
