@@ -52,10 +52,9 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
 
     [Theory]
     [InlineData("/groups", "first-look", "_framework/blazor",
-        "presses", "rows", "shell", "menus", "downloads", "drafts", "limits", "paste", "places", "clock", "tab-title", "pause",
-        "translation")]
-    [InlineData("/me", "shell", "menus", "downloads", "drafts", "limits", "paste", "signin", "places")]
-    [InlineData("/welcome", "shell", "menus", "downloads", "drafts", "limits", "paste", "places")]
+        "presses", "rows", "shell", "menus", "drafts", "limits", "paste", "places", "clock", "tab-title", "pause", "translation")]
+    [InlineData("/me", "shell", "menus", "drafts", "limits", "paste", "signin", "places")]
+    [InlineData("/welcome", "shell", "menus", "drafts", "limits", "paste", "places")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
     {
         Needs.ReleaseBuild();
