@@ -96,7 +96,7 @@ internal sealed class DeadlineLoop(
     {
         for (var head = await store.Head(ending); position < head;)
         {
-            var (page, batch) = (await feed.After(position, feed.Poked), new IndexBatch());
+            var (page, batch) = (await feed.After(position), new IndexBatch());
             position = page.End;
             foreach (var recorded in page.Events)
                 index.Project(rule, recorded, batch);

@@ -22,23 +22,24 @@ internal sealed record FeedPage(long After, long End, ImmutableArray<Recorded<ob
 }
 
 /// <summary>
-/// The log as the runner's lines read it, page by page. Most lines are about at the same place, so a page is read once, and each of its events
-/// decoded once, for all of them. For one grain: its lines ask one after the other.
+/// The log as the runner's loops read it. Most are at about the same place, so a page is read and decoded once for all of them.
+/// The loops run in one grain's turns, so they ask one at a time.
 /// </summary>
 internal sealed class FeedPages(IEventStore store, Kinds kinds)
 {
-    /// <summary>A line that fell behind for the time of a write still finds its place; each page is a megabyte of text at most.</summary>
-    private const int MaxKept = 4;
+    /// <summary>About half a second of the fastest writing, for a loop that has fallen behind. A page is at most a megabyte.</summary>
+    private const int MaxKept = 16;
 
-    /// <summary>Replaced as a whole, so that a reading can end while a line looks through it.</summary>
+    /// <summary>Replaced as a whole, so that a read can end while a loop looks through it.</summary>
     private ImmutableArray<FeedPage> kept = [];
 
-    private (long After, Task Wake, Task<FeedPage> Page)? reading;
+    private (long After, Task Wake, Task<FeedPage> Page)? lastRead;
 
-    /// <summary>
-    /// The events above a position, in order, some at a time; none when the line has all there is. Wake: what the line waits for then, taken before it asks,
-    /// since a reading that began before another line's wake can miss what woke that one.
-    /// </summary>
+    /// <summary>The next events above a position, in order; none at the end of the log.</summary>
+    /// <param name="wake">
+    /// What the loop will wait for at the end, taken before it asks. A read is shared only by loops with the same one, since it may
+    /// have missed the events that woke another.
+    /// </param>
     public async Task<FeedPage> After(long position, Task wake, CancellationToken cancel)
     {
         foreach (var page in kept)
@@ -47,18 +48,21 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
                 return page.Above(position);
         }
 
-        if (reading is not { } now || now.After != position || now.Wake != wake || now.Page.IsCompleted)
-            reading = now = (position, wake, Read(position, cancel));
-        return await now.Page;
+        if (lastRead is not { } read || read.After != position || read.Wake != wake || read.Page.IsFaulted || read.Page.IsCanceled)
+            lastRead = read = (position, wake, Read(position, cancel));
+        return await read.Page;
     }
+
+    /// <summary>Frees the pages while the log is quiet.</summary>
+    public void Forget() => kept = [];
 
     private async Task<FeedPage> Read(long position, CancellationToken cancel)
     {
         var stored = await store.ReadAllAfter(position, cancel);
         var page = new FeedPage(position, stored.IsEmpty ? position : stored[^1].Position,
             [.. stored.Where(one => !FeedPage.Withholds(one.Stream)).Select(one => one.Read<object>(kinds))]);
-        // At the log's end the lines rest, and nothing is kept for them.
-        kept = page.Length == 0 ? [] : [.. kept.TakeLast(MaxKept - 1), page];
+        if (page.Length > 0)
+            kept = [.. kept.TakeLast(MaxKept - 1), page];
         return page;
     }
 }

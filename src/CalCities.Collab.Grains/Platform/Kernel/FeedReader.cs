@@ -20,13 +20,26 @@ internal sealed class FeedReader(FeedPages pages, TimeProvider clock, Cancellati
 
     public Task<FeedPage> After(long position, Task poke) => pages.After(position, poke, ending);
 
+    /// <summary>For a loop that knows of later events. It shares no read, since one may have ended before them.</summary>
+    public Task<FeedPage> After(long position) => pages.After(position, NewSignal().Task, ending);
+
     /// <summary>Waits for a poke after an empty page, a moment after a short one, and not at all after a full one.</summary>
     public Task RestAfter(FeedPage page, Task poke) => page.Length switch
     {
-        0 => Task.WhenAny(poke, Task.Delay(LookEvery, clock, ending)),
+        0 => WaitForMore(poke),
         < IEventStore.MaxPageEvents => Task.Delay(Rest, clock, ending),
         _ => Task.CompletedTask,
     };
+
+    /// <summary>After a quiet second, the first loop wakes all the others, so that one query serves them all.</summary>
+    private async Task WaitForMore(Task poke)
+    {
+        await Task.WhenAny(poke, Task.Delay(LookEvery, clock, ending));
+        if (poke.IsCompleted)
+            return;
+        pages.Forget();
+        Poke();
+    }
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

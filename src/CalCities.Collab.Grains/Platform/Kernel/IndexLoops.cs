@@ -165,7 +165,7 @@ internal sealed class IndexLoops(
     {
         while (cursor.Position >= sharedAt)
             await sharedMoved.Task.WaitAsync(ending);
-        var page = (await feed.After(cursor.Position, feed.Poked)).UpTo(Math.Min(sharedAt, cursor.Position + BackgroundEvents));
+        var page = (await feed.After(cursor.Position)).UpTo(Math.Min(sharedAt, cursor.Position + BackgroundEvents));
         var batch = new IndexBatch();
         await cursor.Do(() => Task.Run(() => cursor.Index.Project(page.Events, batch, ending), ending));
 

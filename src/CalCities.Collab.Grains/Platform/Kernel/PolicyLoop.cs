@@ -152,7 +152,7 @@ internal sealed class PolicyLoop(
     {
         try
         {
-            var steps = policy.Follow((await feed.After(parked.Position - 1, feed.Poked)).Events[0]);
+            var steps = policy.Follow((await feed.After(parked.Position - 1)).Events[0]);
             if (parked.HoldsWholeRule)
             {
                 // The event's steps take its place, and the next round sends them.

@@ -79,6 +79,38 @@ public sealed class FeedPagesTests : IDisposable
         Assert.Equal(2, reads);
     }
 
+    [Fact]
+    public async Task Loops_that_ask_one_after_another_read_each_page_and_the_end_of_the_log_once()
+    {
+        var reads = 0;
+        var counted = new FaultyStore(store) { AfterPage = () => Task.FromResult(++reads) };
+        var (pages, wake) = (new FeedPages(counted, new Kinds(typeof(NotebookId).Assembly)), new TaskCompletionSource().Task);
+        await store.Append([new(Notebook, 0, [.. Enumerable.Range(0, 3 * IEventStore.MaxPageEvents).Select(Wrote)])], Ending);
+
+        for (var loop = 0; loop < 5; loop++)
+        {
+            var page = await pages.After(0, wake, Ending);
+            while (page.Length > 0)
+                page = await pages.After(page.End, wake, Ending);
+            Assert.Equal(3 * IEventStore.MaxPageEvents, page.End);
+        }
+
+        Assert.Equal(3 + 1, reads);
+    }
+
+    [Fact]
+    public async Task A_read_that_failed_is_not_given_to_the_next_loop()
+    {
+        var reads = 0;
+        var failing = new FaultyStore(store) { AfterPage = () => ++reads == 1 ? throw new IOException("No disk") : Task.CompletedTask };
+        var (pages, wake) = (new FeedPages(failing, new Kinds(typeof(NotebookId).Assembly)), new TaskCompletionSource().Task);
+        await store.Append([new(Notebook, 0, [Wrote(0)])], Ending);
+
+        await Assert.ThrowsAsync<IOException>(() => pages.After(0, wake, Ending));
+
+        Assert.Single((await pages.After(0, wake, Ending)).Events);
+    }
+
     public void Dispose()
     {
         store.Dispose();
