@@ -14,7 +14,7 @@ public sealed class LeagueStoryTests
     [Fact]
     public void Two_officers_who_try_every_command_change_no_ballot_and_no_result_without_telling()
     {
-        var (stories, ballots, results) = (Effort.Of(everyday: 20, gate: 60, full: 10_000), 0, 0);
+        var (stories, ballots, results) = (Effort.Of(everyday: 60, gate: 60, full: 10_000), 0, 0);
         List<string> faults = [];
         for (var seed = 0; seed < stories && faults.Count < 5; seed++)
         {
