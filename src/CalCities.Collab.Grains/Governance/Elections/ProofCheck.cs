@@ -17,7 +17,7 @@ internal sealed class ProofCheck(
     IGrainFactory grains, FileStore files, TimeProvider clock, IHostApplicationLifetime host, ILogger<ProofCheck> logger)
     : ICommandCheck<ElectionCommand>, IDisposable
 {
-    /// <summary>Twice the General Assembly: 30 MB of the largest ballots, and some minutes of work.</summary>
+    /// <summary>Twice the General Assembly: 30 MB of the largest ballots.</summary>
     public const int MaxWaiting = 1_000;
 
     /// <summary>Longer than a failover takes.</summary>
