@@ -76,5 +76,6 @@ internal static class Layout
     /// <summary>Waits until a page is live, if it will be, and nothing on it is still loading.</summary>
     public static Task Loaded(this Visitor visitor) => visitor.Page.WaitForFunctionAsync("""
         () => !document.querySelector('#first-look, .col[inert], .skeleton:not([aria-hidden] *)')
+            && !document.getAnimations().some(one => one.animationName?.startsWith('unseen'))
         """, null, new() { PollingInterval = 100 });
 }

@@ -66,11 +66,13 @@ internal sealed class SmallCommittee : IAsyncDisposable
         foreach (var command in Enum.GetValues<Moment>().Where(moment => moment <= until).SelectMany(StepsTo))
             await Do(command);
         await News();
-        foreach (var page in visitors.Select(visitor => visitor.Page))
+        foreach (var visitor in visitors)
         {
+            var page = visitor.Page;
             await page.Locator("main[data-live]").WaitForAsync();
             await page.EvaluateAsync("to => Blazor.navigateTo(to)", $"/meetings/{Meeting}");
             await page.WaitForFunctionAsync("title => document.querySelector('main h1')?.textContent === title", Title);
+            await visitor.Loaded();
         }
     }
 
