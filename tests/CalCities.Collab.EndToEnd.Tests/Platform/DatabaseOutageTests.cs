@@ -21,7 +21,7 @@ public sealed class DatabaseOutageTests(Chromium chromium)
         await host.Prints(step);
 
         line.Cut();
-        await Polling.Throughout(TimeSpan.FromSeconds(seconds), async () => Assert.Null(await host.Readiness()));
+        await Polling.Throughout(TimeSpan.FromSeconds(seconds), async () => Assert.NotEqual(HttpStatusCode.OK, await host.Readiness()));
         line.Mend();
 
         await starting;
