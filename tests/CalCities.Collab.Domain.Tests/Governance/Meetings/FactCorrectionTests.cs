@@ -205,6 +205,21 @@ public sealed class FactCorrectionTests
     }
 
     [Fact]
+    public void A_recusal_of_someone_who_arrived_after_the_hands_were_counted_leaves_that_count()
+    {
+        var closed = InSession.Do(Chair, new Leave(Cal.Member)).Do(Chair, new CallItem(4))
+            .Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)).Do(Ben, new SecondMotion(1, Ben.Member))
+            .Do(Chair, new OpenVote(1, VoteMethod.HandCount)).Do(Clerk, new EnterHands(1, 3, 1, 0))
+            .Do(Chair, new CheckIn(Cal.Member, Cal.Member, false)).Do(Chair, new CloseVote(1));
+
+        var corrected = Corrected(closed, new FactCorrection.Recusal(Cal.Member, 4, "Owns a hauler")).Now();
+
+        Assert.Equal(closed.Now().Results[0].Vote.Hands, corrected.Results[0].Vote.Hands);
+        Assert.True(corrected.Results[0].IsAdopted);
+        Assert.NotNull(corrected.Roll.RecusalOf(Cal.Member, 4));
+    }
+
+    [Fact]
     public void A_meeting_that_was_held_on_another_day_moves_there_whole()
     {
         var (later, call) = (Over.At(By.Start.AddDays(9)), Step<MeetingEvent.CalledToOrder>(Over));

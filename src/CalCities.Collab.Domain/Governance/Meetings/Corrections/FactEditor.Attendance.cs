@@ -126,11 +126,20 @@ internal sealed partial class FactEditor
             return FactRefusals.NoSuchFact;
         var place = Steps.FindLastIndex(first, step => step.Event is ItemCalled);
         if (Before(place).Roll.Find(recused.Seat) is not { IsOccupied: true })
-            place = Steps.FindIndex(place, step => (step.Event as CheckedIn)?.Seat == recused.Seat);
-        if (place < 0)
+            place = AfterCountedHands(Steps.FindIndex(place, step => (step.Event as CheckedIn)?.Seat == recused.Seat));
+        if (place < 0 || Before(place + 1).Roll.Find(recused.Seat) is not { IsOccupied: true })
             return FactRefusals.NotThere(Session.Roll.FindEver(recused.Seat)!.Called!, "be recused");
         Steps.Insert(place + 1, Steps[place] with { Actor = new(proposal.Member, null), Event = recused });
         return RecusalDone(Before(place + 1).Roll.Find(recused.Seat)!, recused.Item, recused.Interest);
+    }
+
+    /// <summary>Hands counted before she arrived did not include hers. A recusal would discard them, so it follows that vote.</summary>
+    private int AfterCountedHands(int arrival)
+    {
+        if (arrival < 0 || Before(arrival).Vote?.Hands is null)
+            return arrival;
+        var next = Steps.FindIndex(arrival, step => step.Event is HandsEntered or VoteClosed or VoteVoided);
+        return next >= 0 && Steps[next].Event is VoteClosed ? next : arrival;
     }
 
     private Refusal? RecusalDone(MeetingSeat seat, int item, string? interest)
