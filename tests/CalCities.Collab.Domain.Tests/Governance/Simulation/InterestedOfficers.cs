@@ -160,7 +160,7 @@ internal sealed class InterestedOfficers
         .. from tell in hub.Notices
            where tell.To is not Audience.Listed && tell.Notice.Type.Kind == Inbox.InboxKind.Results
            where tell.Notice.Subject == Following.SubjectId.Of(June)
-           select tell.Notice.Sentence,
+           select $"{tell.Notice.Sentence} {tell.Claim}",
     ];
 
     private void NoteWhoWasTold()
