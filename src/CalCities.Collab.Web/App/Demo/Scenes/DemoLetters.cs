@@ -24,8 +24,10 @@ internal sealed record DemoLetters(
     public IEnumerable<DemoAct> Play(DemoContent content)
     {
         var to = To ?? CommitteeOfBill(content);
-        return OfLeague(to).Concat(Writers.SelectMany((writer, place) => Letter(to, writer, place)))
-            .Prepend(new(At, Cast.Staff, SampleLetterId.Of(Bill).Stream, new SampleCommand.Write(Sample)));
+        var sample = new DemoAct(At, Cast.Staff, SampleLetterId.Of(Bill).Stream, new SampleCommand.Write(Sample));
+        // Letters need the position, which a rule takes from the Board's vote.
+        return OfLeague(to).Prepend(sample).Select(act => act with { WaitsForRules = true })
+            .Concat(Writers.SelectMany((writer, place) => Letter(to, writer, place)));
     }
 
     private Addressee CommitteeOfBill(DemoContent content)
