@@ -45,6 +45,8 @@ internal sealed class Invitations(IDoor door, IGrainFactory grains, IAccountBook
             return (member, AccountRefusals.AddressTaken);
         }
 
+        // The next page lists the member.
+        await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(await records.Head());
         return (member, null);
     }
 
