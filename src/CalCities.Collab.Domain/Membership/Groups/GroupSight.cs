@@ -22,9 +22,9 @@ public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
     /// <summary>Guests and the public get only the group's names and sentences.</summary>
     public static GroupView For(Actor? who, GroupView view) => who switch
     {
-        null or Actor.Guest => GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names, Scopes = view.Scopes },
+        Actor.Policy or Actor.Program => view,
         Actor.Person person => For(new Viewer(person.Member, person.Standing), view)!,
-        _ => view,
+        _ => GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names, Scopes = view.Scopes },
     };
 
     public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded)
