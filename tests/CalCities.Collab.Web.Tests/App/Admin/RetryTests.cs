@@ -2,6 +2,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
@@ -19,6 +20,7 @@ public sealed class RetryTests
         using var staff = await host.Browser(await host.Join("staff", "Analyst", null, Duty.Staff));
         await host.Do(new GroupId("eq"), new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
         await host.Join("mayor", "Mayor", "Davis", Duty.None, (new GroupId("eq"), Role.Member));
+        await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head());
 
         var seenByStaff = await staff.Read("/admin");
         Assert.Contains("Parked steps ✕ Problem", seenByStaff.Says("tr > th"));
