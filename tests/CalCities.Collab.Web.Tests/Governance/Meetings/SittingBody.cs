@@ -26,10 +26,10 @@ internal sealed class SittingBody(WholeHost host)
     /// <summary>Has no seat in it.</summary>
     public MemberId Guest => new($"{id}-guest");
 
-    public static async Task<SittingBody> On(WholeHost host, TallyPolicy tally = TallyPolicy.Live)
+    public static async Task<SittingBody> On(WholeHost host, TallyPolicy tally = TallyPolicy.Live, bool voice = false)
     {
         var body = new SittingBody(host);
-        await body.Sit(tally);
+        await body.Sit(tally, voice);
         return body;
     }
 
@@ -45,10 +45,10 @@ internal sealed class SittingBody(WholeHost host)
 
     public async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(default));
 
-    private async Task Sit(TallyPolicy tally)
+    private async Task Sit(TallyPolicy tally, bool voice)
     {
         await host.Do(Group, new GroupCommand.Found($"Committee {id}", GroupKind.PolicyCommittee, ""));
-        await host.Do(Group, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Tally = tally }));
+        await host.Do(Group, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Tally = tally, AllowsVoiceVote = voice }));
         await host.Join(Chair.Value, "Mayor", "Davis", Duty.None, (Group, Role.Chair));
         await host.Join(Ana.Value, "Mayor", "Arcata", Duty.None, (Group, Role.Member));
         await host.Join(Ben.Value, "Mayor", "Biggs", Duty.None, (Group, Role.Member));

@@ -5,6 +5,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Inbox;
 
@@ -39,27 +40,31 @@ public sealed class CorrectionMailTests : HearingMailHost
     [Fact]
     public async Task A_result_that_is_corrected_after_adjournment_is_one_email_that_says_what_changed()
     {
-        var (body, clerk) = (await SittingBody.On(Host), await Host.Join("clerk", "Clerk", null, Duty.Clerk));
-        await Get<IAccountBook>().Keep([(body.Ana, "ana@city.example")]);
-        await Get<AccountDirectory>().NoteSignedIn(body.Ana, TestClock.Now);
-        await body.OpenVote();
-        await body.Vote(body.Chair, Choice.No);
-        await body.Vote(body.Ana, Choice.Yes);
-        await body.Vote(body.Ben, Choice.Yes);
-        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
-        await body.Do(body.Chair, new MeetingCommand.FinishItem());
-        await body.Do(body.Chair, new MeetingCommand.Adjourn());
-        Assert.Contains("ana: What was decided in “June meeting”.", await SentByDay(1), StringComparer.Ordinal);
+        var (body, clerk) = await AdjournWithOneResult();
 
-        var propose = new MeetingCommand.ProposeCorrection(new FactCorrection.Void(1), "The wrong motion was put.");
-        var proposed = await Host.Door.Execute(
-            Caller.InProcess(clerk), body.Meeting, new("propose"), propose, Xunit.TestContext.Current.CancellationToken);
-        await body.Do(body.Chair, new MeetingCommand.ConfirmCorrection(Assert.IsType<Outcome.Recorded>(proposed).Version, Results: 1));
+        await Correct(body, clerk, new FactCorrection.Void(1));
 
         var mail = Assert.Single(await Sent());
         Assert.Equal("Correction: What was decided in “June meeting”.", mail.Subject);
         Assert.Contains("Vote 1 is void.", mail.Text, StringComparison.Ordinal);
         Assert.Empty(await SentByDay(2));
+    }
+
+    [Fact]
+    public async Task A_correction_at_the_end_of_a_long_motion_is_emailed_with_the_new_words()
+    {
+        var (body, clerk) = await AdjournWithOneResult();
+        var history = await Host.Grains.GetGrain<IMeetingGrain>(body.Meeting.Stream.Key).ReadAfter(0);
+        var moved = history.Events.Single(recorded => recorded.Event is MeetingEvent.Moved).Version;
+        var start = string.Concat(Enumerable.Repeat("plant more trees, ", 20));
+        await Correct(body, clerk, new FactCorrection.Wording(moved, new(null, "", $"{start}by June")));
+        await Sent();
+
+        await Correct(body, clerk, new FactCorrection.Wording(moved, new(null, "", $"{start}by July")));
+
+        var mail = Assert.Single(await Sent(), mail => mail.Subject == "Correction: What was decided in “June meeting”.");
+        Assert.Contains("The wording of the motion in vote 1 was corrected.", mail.Text, StringComparison.Ordinal);
+        Assert.Contains("by July", mail.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,6 +88,27 @@ public sealed class CorrectionMailTests : HearingMailHost
         Assert.Equal("ana@city.example", mail.To);
         Assert.Matches(
             $"(?s)- Voted Yes in vote 1: .*Entered by the chair.*- Left at .*That’s not right.*{body.Meeting}.*statement", mail.Text);
+    }
+
+    private async Task<(SittingBody Body, MemberId Clerk)> AdjournWithOneResult()
+    {
+        var (body, clerk) = (await SittingBody.On(Host, voice: true), await Host.Join("clerk", "Clerk", null, Duty.Clerk));
+        await Get<IAccountBook>().Keep([(body.Ana, "ana@city.example")]);
+        await Get<AccountDirectory>().NoteSignedIn(body.Ana, TestClock.Now);
+        await body.Do(body.Chair, new MeetingCommand.OpenVote(1, VoteMethod.Voice));
+        await body.Do(body.Chair, new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: true));
+        await body.Do(body.Chair, new MeetingCommand.FinishItem());
+        await body.Do(body.Chair, new MeetingCommand.Adjourn());
+        Assert.Contains("ana: What was decided in “June meeting”.", await SentByDay(1), StringComparer.Ordinal);
+        return (body, clerk);
+    }
+
+    private async Task Correct(SittingBody body, MemberId clerk, FactCorrection correction)
+    {
+        var propose = new MeetingCommand.ProposeCorrection(correction, "The record is wrong.");
+        var proposed = await Host.Door.Execute(
+            Caller.InProcess(clerk), body.Meeting, new($"{Guid.NewGuid():N}"), propose, Xunit.TestContext.Current.CancellationToken);
+        await body.Do(body.Chair, new MeetingCommand.ConfirmCorrection(Assert.IsType<Outcome.Recorded>(proposed).Version, Results: 1));
     }
 
     private async Task ReadAll(MemberId member) => await InboxOf(member).MarkAllRead(await Get<RecordQueries>().Head(default));

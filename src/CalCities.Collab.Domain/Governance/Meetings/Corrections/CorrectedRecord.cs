@@ -91,6 +91,9 @@ internal static class CorrectedRecord
     {
         // The sentence stays in the minutes, so it must hold whatever becomes of the vote afterward.
         var vote = was.Vote.Vote;
+        // An announcement leaves out long words and a position's condition, so it would read the same twice.
+        if (was.Stands && now is { Stands: true } && was.Motion.Words != now.Motion.Words && Told(before, was) == Told(after, now))
+            return Invariant($"The wording of the motion in vote {vote} was corrected.");
         var stands = now switch
         {
             null => Invariant($"A result that was entered for vote {vote} is withdrawn."),
