@@ -27,6 +27,8 @@ public sealed class DemonstrationHub : IAsyncLifetime
 
     public IGrainFactory Grains => host!.Grains;
 
+    public Task CaughtUp() => TestHub.CaughtUp(host!.Services);
+
     public async ValueTask InitializeAsync()
     {
         database = await HubDatabase.ForDemonstration();

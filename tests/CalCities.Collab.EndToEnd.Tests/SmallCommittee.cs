@@ -52,10 +52,9 @@ internal sealed class SmallCommittee : IAsyncDisposable
         }
 
         // A rule of the hub brings each seat to its member, a moment later.
-        using var patience = new CancellationTokenSource(Effort.Patience);
         var first = new MeetingId(committee.group.Value).Stream;
-        while ((await committee.clients[Chair].Execute(first, "first", committee.Schedule("First"))).Outcome != ExecuteAnswer.Recorded)
-            patience.Token.ThrowIfCancellationRequested();
+        await Polling.Until("the chair has her seat", async () =>
+            (await committee.clients[Chair].Execute(first, "first", committee.Schedule("First"))).Outcome == ExecuteAnswer.Recorded);
         return committee;
     }
 

@@ -86,10 +86,13 @@ public sealed class TestHub : IAsyncDisposable
         Services.GetRequiredService<Door>().Execute(new Actor.Policy(rule, null), to.Stream, new CommandId(id), command, TestContext.Current.CancellationToken);
 
     /// <summary>Waits until the indexes and policies have taken all that is in the log now, and what the policies added to it.</summary>
-    public async Task CaughtUp()
+    public Task CaughtUp() => CaughtUp(Services);
+
+    /// <summary>The same for any host in this process.</summary>
+    public static async Task CaughtUp(IServiceProvider host)
     {
-        var store = Services.GetRequiredService<IEventStore>();
-        var runner = Grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
+        var store = host.GetRequiredService<IEventStore>();
+        var runner = host.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
         for (var head = await store.Head(); ; head = await store.Head())
         {
             var reached = await runner.WaitFor(head);

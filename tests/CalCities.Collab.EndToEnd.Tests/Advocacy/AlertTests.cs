@@ -28,6 +28,7 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         // As long as a hand takes: leaving the field brings a line that says whom it goes to, above the button.
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Send the alert" }).ClickAsync(new() { Delay = 300 });
         await Assertions.Expect(staff.Page.GetByText("Sent to their inbox, their Today page and their email.")).ToBeVisibleAsync();
+        await hub.CaughtUp();
 
         await using var mayor = await chromium.Visit(hub.Address);
         await mayor.SignIn(Mayor);

@@ -144,6 +144,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await committee.Do(new MeetingCommand.MarkSilent(1, absent, Silence.Unreachable));
         await committee.Do(new MeetingCommand.CloseVote(1));
         await committee.Do(new MeetingCommand.Adjourn());
+        await hub.CaughtUp();
 
         await using Visitor voter = await chromium.Visit(hub.Address), silent = await chromium.Visit(hub.Address);
         await voter.SignIn(SmallCommittee.Members[1].Value, "/me/votes");
@@ -171,5 +172,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
             var post = new ThreadCommand.Post(new($"p{number}"), null, null, Stance.None, $"Point {number}.", []);
             await writer.Execute(thread.Stream, $"p{number}", post, CancellationToken.None);
         }
+
+        await hub.CaughtUp();
     }
 }

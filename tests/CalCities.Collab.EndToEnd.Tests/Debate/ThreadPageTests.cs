@@ -270,6 +270,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     /// <summary>Looks at the vice chair's list, in another browser, until it shows the thread with nothing new.</summary>
     private async Task WaitUntilRead(ThreadId thread, string posts)
     {
+        await hub.CaughtUp();
         await using var visitor = await chromium.Visit(hub.Address);
         await visitor.SignIn("eq-vice-chair");
         var row = visitor.Page.Locator($"main a[href='/threads/{thread}']");

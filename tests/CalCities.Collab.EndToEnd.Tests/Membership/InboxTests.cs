@@ -18,6 +18,7 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await follower.Page.GetByRole(AriaRole.Button, new() { Name = "Follow A thread to follow" }).ClickAsync();
         await Assertions.Expect(follower.Page.GetByRole(AriaRole.Button, new() { Name = "Following A thread to follow" })).ToBeVisibleAsync();
         // What was there before is read.
+        await hub.CaughtUp();
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "Inbox" }).ClickAsync();
         await Assertions.Expect(follower.Page.Locator($"[aria-label=Notifications] a[href^='/threads/{thread}#']")).ToBeVisibleAsync();
         await NoRowMovesWhenTheFirstIsDismissed(follower);
@@ -34,6 +35,7 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await writer.WritingBox().FillAsync("By January.");
         await writer.Page.GetByRole(AriaRole.Button, new() { Name = "Post", Exact = true }).ClickAsync();
         await Assertions.Expect(writer.WritingBox()).ToHaveValueAsync("");
+        await hub.CaughtUp();
 
         await follower.Page.Locator("a.bell").ClickAsync();
         await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "1 unread" })).ToBeVisibleAsync();

@@ -32,6 +32,7 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
 
         await Assertions.Expect(visitor.Page.Locator(FillForm)).ToContainTextAsync("Council Member, Adelanto has the seat.");
         await Assertions.Expect(visitor.Page.Locator(FillForm + " button")).ToBeFocusedAsync();
+        await Assertions.Expect(visitor.Page.Locator($".roster a[href='{Adelanto}']")).ToBeVisibleAsync();
         await Look(visitor, "seat-filled");
 
         await visitor.TabTo($"tr:has(a[href='{Adelanto}']) .vacate");

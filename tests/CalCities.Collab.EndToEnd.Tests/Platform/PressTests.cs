@@ -122,6 +122,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await committee.Do(new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(3) }));
         foreach (var other in others)
             await committee.Do(new GroupCommand.Appoint(other, Role.Member, Appointer.President, null, false));
+        await hub.CaughtUp();
         await using var clerk = await Enter(Clerk);
         await committee.Meet(Moment.Seconded, clerk);
         foreach (var other in others)
