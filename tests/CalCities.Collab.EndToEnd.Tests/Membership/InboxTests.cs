@@ -32,13 +32,14 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
 
         await Assertions.Expect(follower.Page.Locator("a.bell")).ToHaveAccessibleNameAsync("Inbox, 1 new");
         await Assertions.Expect(writer.WritingBox()).ToHaveValueAsync("");
-        await writer.WritingBox().FillAsync("By January.");
-        await writer.Page.GetByRole(AriaRole.Button, new() { Name = "Post", Exact = true }).ClickAsync();
-        await Assertions.Expect(writer.WritingBox()).ToHaveValueAsync("");
-        await hub.CaughtUp();
 
         await follower.Page.Locator("a.bell").ClickAsync();
         await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "1 unread" })).ToBeVisibleAsync();
+        await follower.Loaded();
+        await writer.WritingBox().FillAsync("By January.");
+        await writer.Page.GetByRole(AriaRole.Button, new() { Name = "Post", Exact = true }).ClickAsync();
+
+        await OnPage.Press(follower, "Show 1 new");
         Assert.Empty(await follower.SeriousBarriers());
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "2 new posts in “A thread to follow”" }).ClickAsync();
         await Assertions.Expect(follower.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"/threads/{thread}#post-"));
