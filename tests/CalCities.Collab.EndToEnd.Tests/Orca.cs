@@ -8,13 +8,14 @@ namespace CalCities.Collab;
 /// <summary>The screen reader Orca, on a virtual display and a D-Bus session of its own. A user can run only one at a time.</summary>
 internal sealed partial class Orca : IAsyncDisposable
 {
-    /// <summary>Orca runs this at its start. It prints its desktop's addresses and its speech, and uses no sound or braille.</summary>
+    /// <summary>Orca runs this at its start. It prints its id, its desktop's addresses and its speech, without sound or braille.</summary>
     private const string Customizations = """
         import logging, os, sys
         from orca import settings
         settings.speechServerFactory = None
         settings.enableBraille = settings.enableSound = settings.enableKeyEcho = settings.sayAllOnLoad = False
         logging.getLogger("speech").addHandler(logging.StreamHandler(sys.stdout))
+        print(f"PID={os.getpid()}")
         for name in ("DISPLAY", "XAUTHORITY", "DBUS_SESSION_BUS_ADDRESS"):
             print(f"DESKTOP={name}={os.environ[name]}", flush=True)
         """;
@@ -25,6 +26,7 @@ internal sealed partial class Orca : IAsyncDisposable
     private readonly ITestOutputHelper? output = TestContext.Current.TestOutputHelper;
     private readonly DirectoryInfo home;
     private readonly Process process;
+    private string? pid;
 
     public Orca()
     {
@@ -77,6 +79,8 @@ internal sealed partial class Orca : IAsyncDisposable
         process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync();
         process.Dispose();
+        // Orca stays in the process list until init collects it, and the next Orca won't start while it is there.
+        await Polling.Until("Orca is gone", () => Task.FromResult(pid is null || !Directory.Exists($"/proc/{pid}")));
         home.Delete(recursive: true);
     }
 
@@ -84,6 +88,8 @@ internal sealed partial class Orca : IAsyncDisposable
     {
         if (line is null)
             speech.Writer.TryComplete(new InvalidOperationException("Orca has ended. It doesn't start beside another Orca."));
+        else if (line.Split('=') is ["PID", var id])
+            pid = id;
         else if (line.Split('=', 3) is ["DESKTOP", var name, var value])
             desktop[name] = value;
         else if (Utterance.Match(line).Groups["words"].Value.Trim() is { Length: > 0 } words)
