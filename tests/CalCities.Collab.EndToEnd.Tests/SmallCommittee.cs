@@ -85,9 +85,25 @@ internal sealed class SmallCommittee : IAsyncDisposable
     /// <summary>What the meeting has recorded since the last look.</summary>
     public async Task<List<MeetingEvent>> News()
     {
-        var told = await clients[Clerk].Follow(Meeting.Stream, read).TakeWhile(message => message.Event is not null).ToListAsync();
-        read += told.Count;
-        return [.. told.Select(message => Kinds.OfTheHub.Read<MeetingEvent>(message.Event!.Kind, message.Event.Body.GetRawText()))];
+        List<MeetingEvent> news = [];
+        await foreach (var message in clients[Clerk].Follow(Meeting.Stream, read))
+        {
+            if (message.Type == TopicMessage.CurrentType)
+                break;
+            Assert.True(message.Event is not null, $"The meeting can't be read: {message}");
+            news.Add(Kinds.OfTheHub.Read<MeetingEvent>(message.Event.Kind, message.Event.Body.GetRawText()));
+        }
+
+        read += news.Count;
+        return news;
+    }
+
+    /// <summary>Waits for the next event. Calling <see cref="News"/> in a loop would pass the hub's limit on follows.</summary>
+    public async Task<List<MeetingEvent>> WaitForNews()
+    {
+        using var patience = new CancellationTokenSource(Effort.Patience);
+        await clients[Clerk].Follow(Meeting.Stream, read, patience.Token).FirstAsync(message => message.Version > read, patience.Token);
+        return await News();
     }
 
     public async ValueTask DisposeAsync()

@@ -92,7 +92,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             await finger.Hastily(finger.Press);
             Assert.Equal(1, await finger.Counted());
             await finger.FreeTheLine();
-            Assert.Equal(recorded, Assert.Single(await Next(committee)).GetType().Name);
+            Assert.Equal(recorded, Assert.Single(await committee.WaitForNews()).GetType().Name);
         }
 
         async Task Twice(Visitor who, string name, string recorded)
@@ -100,7 +100,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             await who.Page.EvaluateAsync(Unfold);
             var finger = await Aim(Button(who, name));
             await finger.Press();
-            var news = await Next(committee);
+            var news = await committee.WaitForNews();
             await Assertions.Expect(Button(who, name)).ToHaveCountAsync(isSlow ? 1 : 0);
             await finger.Hastily(finger.Press);
             Assert.Equal(1, await finger.Counted());
@@ -281,17 +281,6 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
     private static Task Shows(Visitor who, string words) => Assertions.Expect(who.Page.Locator("main")).ToContainTextAsync(words);
 
     private static string Name(MemberId member) => Personas.Find(member.Value)!.DisplayName;
-
-    private static async Task<List<MeetingEvent>> Next(SmallCommittee committee)
-    {
-        using var patience = new CancellationTokenSource(Effort.Patience);
-        while (true)
-        {
-            if (await committee.News() is { Count: > 0 } news)
-                return news;
-            patience.Token.ThrowIfCancellationRequested();
-        }
-    }
 
     private async Task<Visitor> Enter(string persona, VisitorSettings? settings = null)
     {

@@ -235,7 +235,11 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         await followed[0].DisposeAsync();
         TopicMessage again;
         do
+        {
+            // The hub hears a moment later that a follow has ended, and each try counts against the limit of a minute.
+            log.Clock.Advance(TimeSpan.FromMinutes(1) / LiveHub.FollowsPerMinute);
             again = await client.Follow("thread/wildfire", 4, Cancel).FirstAsync(Cancel);
+        }
         while (again == refused);
         Assert.Equal(new TopicMessage(TopicMessage.CurrentType, 4), again);
         foreach (var one in followed[1..])
