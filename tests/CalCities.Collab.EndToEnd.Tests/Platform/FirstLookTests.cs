@@ -1,6 +1,8 @@
+using CalCities.Collab.Api;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 
@@ -155,6 +157,40 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task After_a_press_is_recorded_by_HTTP_each_button_shows_the_record_and_its_next_press_acts_on_that()
+    {
+        var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Second thoughts"), TestContext.Current.CancellationToken);
+        await using var chair = await (await HubSession.SignIn(hub.Address, "eq-chair")).Connect(cancel);
+        await using var member = await (await HubSession.SignIn(hub.Address, "eq-member-02")).Connect(cancel);
+        await Send(chair, new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Rates rise.", []));
+        await Send(chair, new ThreadCommand.Propose(null, new(null, "", "Ask the county to pay")));
+        await Send(chair, new ThreadCommand.OpenPoll("Which?", PollKind.SeveralChoices, ["Glass", "Paper"]));
+        await Send(chair, new ThreadCommand.OpenPoll("When?", PollKind.OneChoice, ["Spring", "Fall"]));
+        await Send(member, new ThreadCommand.Sound(1, 1, Support.Can));
+        await Send(member, new ThreadCommand.AnswerPoll(2, [0]));
+        await using var phone = await Phone(reachesHub: true);
+        await phone.SignIn("eq-member-02", "/health/live");
+        await Open(phone, $"/threads/{thread}");
+        var (buttons, chosen) = (phone.Posts().Locator("[aria-pressed]"), phone.Posts().Locator("[aria-pressed=true]"));
+
+        foreach (var name in new[] { "Agree", "Oppose", "Support", "Agree", "Glass", "Paper", "Fall", "Spring" })
+        {
+            var button = buttons.Filter(new() { HasText = name });
+            var wasChosen = await button.GetAttributeAsync("aria-pressed") == "true";
+            await button.ClickAsync();
+            await Assertions.Expect(button).ToHaveAttributeAsync("aria-pressed", wasChosen ? "false" : "true");
+        }
+
+        string[] expected = ["Support", "Glass", "Paper", "Spring"];
+        await Assertions.Expect(chosen.Locator("span")).ToHaveTextAsync(expected);
+        await Open(phone, $"/threads/{thread}");
+        await Assertions.Expect(chosen.Locator("span")).ToHaveTextAsync(expected);
+
+        async Task Send(HubClient by, ThreadCommand command) =>
+            Assert.Equal(ExecuteAnswer.Recorded, (await by.Execute(thread.Stream, Guid.NewGuid().ToString("N"), command, cancel)).Outcome);
+    }
+
+    [Fact]
     public async Task A_post_goes_out_though_the_line_was_cut_while_the_circuit_started()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "A false start");
@@ -213,7 +249,8 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await phone.Page.AddInitScriptAsync($$"""
             const passes = address => {{(reachesHub ? "address === '/presses'" : "false")}};
             const held = new Promise(go => { window.letGo = go; }), { fetch } = window;
-            window.fetch = (...asked) => passes(asked[0]) ? fetch(...asked) : held.then(() => fetch(...asked));
+            // A press that took a busy machine too long would be left to the circuit, so it has no time limit here.
+            window.fetch = (to, how) => passes(to) ? fetch(to, { ...how, signal: null }) : held.then(() => fetch(to, how));
             addEventListener('live', () => { window.liveAt = performance.now(); });
             """);
         await phone.Page.AddInitScriptAsync(Seen);

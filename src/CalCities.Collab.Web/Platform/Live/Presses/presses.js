@@ -13,6 +13,9 @@ import { newId, queueAt, queues, resendEvery, resendFor } from './press-queue.js
 const modules = new Map();
 const started = new WeakSet();
 
+/** The actions that choose something, each with the one that takes it back. */
+const toggles = [['agree', 'unagree'], ['pick', 'unpick'], ['set-support', 'clear-support']];
+
 /** @param {string} selector */
 const all = selector => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
@@ -67,12 +70,21 @@ async function recordByHttp(button, name, command) {
     const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(2500) });
     if (answer.status !== 204) return false;
     if (!button.isConnected) return true;
-    const chosen = command.body.startsWith('unagree ') ? null : button;
-    for (const one of button.parentElement?.querySelectorAll('[aria-pressed]') ?? []) one.ariaPressed = `${one === chosen}`;
+    const isChosen = !command.body.startsWith('unagree ');
+    for (const one of button.parentElement?.querySelectorAll(':not([data-several]) > [aria-pressed]') ?? []) showChosen(one, false);
+    showChosen(button, isChosen);
     const receipt = button.closest('#ballot')?.querySelector('.receipt');
     if (receipt) setText(receipt, `${name} is recorded.`);
-    else dispatchEvent(new CustomEvent('recorded', { detail: `${name} is ${chosen ? 'recorded' : 'taken back'}.` }));
+    else dispatchEvent(new CustomEvent('recorded', { detail: `${name} is ${isChosen ? 'recorded' : 'taken back'}.` }));
     return true;
+}
+
+/** A toggle's next press must undo what it shows. @param {Element} button @param {boolean} isChosen */
+function showChosen(button, isChosen) {
+    button.ariaPressed = `${isChosen}`;
+    const [action, ...rest] = button.getAttribute('data-press')?.split(' ') ?? [];
+    const toggle = toggles.find(actions => actions.includes(action));
+    if (toggle) button.setAttribute('data-press', [toggle[isChosen ? 1 : 0], ...rest].join(' '));
 }
 
 /** Nothing is awaited once the module is loaded, because iOS opens its keyboard only during the press itself. @param {HTMLElement} root */
