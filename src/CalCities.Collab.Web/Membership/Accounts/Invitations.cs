@@ -45,10 +45,11 @@ internal sealed class Invitations(IDoor door, IGrainFactory grains, IAccountBook
             return (member, AccountRefusals.AddressTaken);
         }
 
-        // The next page lists the member.
-        await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(await records.Head());
         return (member, null);
     }
+
+    /// <summary>Waits until the next page can list the new member. Call it last, so that a failure here leaves nothing half done.</summary>
+    public async Task WaitUntilListed() => await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(await records.Head());
 
     /// <summary>Mails a link that is good for two weeks; who asks for it stands in the audit.</summary>
     public async Task<Refusal?> Send(MemberId by, MemberId member, string origin)
