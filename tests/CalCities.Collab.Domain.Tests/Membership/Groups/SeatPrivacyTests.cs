@@ -83,6 +83,17 @@ public sealed class SeatPrivacyTests
     }
 
     [Fact]
+    public void Guests_and_the_public_see_no_seat_and_the_hubs_own_rules_see_all()
+    {
+        var view = ViewAfter([Joined, Hid, new GroupEvent.SeatFilled(Ojai, Role.Member)]);
+        Actor?[] readers = [null, new Actor.Guest("visitor", Id.Stream), Outsider, By.TheHub, new Actor.Program("import")];
+
+        var seen = readers.Select(who => string.Join(' ', GroupSight.For(who, view).Seats.Keys.Order(StringComparer.Ordinal)));
+
+        Assert.Equal(["", "", "ojai", "davis ojai", "davis ojai"], seen);
+    }
+
+    [Fact]
     public void A_seat_that_moves_to_her_other_account_stays_hidden() =>
         Caucus(Joined, Hid).When(new GroupCommand.MoveSeat(Davis, Ojai), Staff).ThenRecorded(
             new GroupEvent.SeatPrivacySet(Ojai, true), new GroupEvent.SeatFilled(Ojai, Role.Member), new GroupEvent.SeatVacated(Davis));
