@@ -84,8 +84,8 @@ public sealed class MailServer : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await end.CancelAsync();
-        listener.Stop();
         await serving;
+        listener.Stop();
         end.Dispose();
     }
 
@@ -96,7 +96,7 @@ public sealed class MailServer : IAsyncDisposable
             while (true)
                 _ = Talk(await listener.AcceptTcpClientAsync(end.Token));
         }
-        catch (Exception ended) when (ended is OperationCanceledException or SocketException or ObjectDisposedException)
+        catch (OperationCanceledException)
         {
             // The test is over.
         }

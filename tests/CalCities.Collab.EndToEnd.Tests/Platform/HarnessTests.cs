@@ -74,6 +74,7 @@ public sealed class HarnessTests(Chromium chromium)
     private sealed class OnePage : IAsyncDisposable
     {
         private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+        private readonly CancellationTokenSource end = new();
         private readonly Task serving;
 
         public OnePage(string html, string policy)
@@ -87,8 +88,10 @@ public sealed class HarnessTests(Chromium chromium)
 
         public async ValueTask DisposeAsync()
         {
-            listener.Stop();
+            await end.CancelAsync();
             await serving;
+            listener.Stop();
+            end.Dispose();
         }
 
         private async Task Serve(string html, string policy)
@@ -97,11 +100,11 @@ public sealed class HarnessTests(Chromium chromium)
             {
                 while (true)
                 {
-                    using var client = await listener.AcceptTcpClientAsync();
+                    using var client = await listener.AcceptTcpClientAsync(end.Token);
                     await using var stream = client.GetStream();
                     using var reader = new StreamReader(stream);
-                    var asked = await reader.ReadLineAsync();
-                    while (await reader.ReadLineAsync() is { Length: > 0 })
+                    var asked = await reader.ReadLineAsync(end.Token);
+                    while (await reader.ReadLineAsync(end.Token) is { Length: > 0 })
                     {
                     }
 
@@ -110,9 +113,9 @@ public sealed class HarnessTests(Chromium chromium)
                         $"HTTP/1.1 {status}\r\nContent-Type: text/html; charset=utf-8\r\nContent-Security-Policy: {policy}\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\nConnection: close\r\n\r\n{body}"));
                 }
             }
-            catch (Exception e) when (e is SocketException or ObjectDisposedException)
+            catch (OperationCanceledException)
             {
-                // The listener was stopped: the test is over.
+                // The test is over.
             }
         }
     }

@@ -52,8 +52,8 @@ internal sealed class CuttableLine : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await ending.CancelAsync();
-        listener.Dispose();
         await accepting;
+        listener.Dispose();
         ending.Dispose();
         cutting.Dispose();
     }
