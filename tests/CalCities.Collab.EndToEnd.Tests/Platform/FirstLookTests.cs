@@ -207,6 +207,21 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_page_that_is_left_before_its_router_listens_leads_to_a_live_page()
+    {
+        await using var phone = await chromium.Visit(hub.Address, new(390, 844, ReadsFirstLook: true));
+        await phone.Page.AddInitScriptAsync("""
+            addEventListener('live', () => { if (location.pathname === '/meetings/none') Blazor.navigateTo('/directory'); });
+            """);
+
+        await phone.SignIn("eq-chair", "/meetings/none");
+
+        await Assertions.Expect(phone.Page.Locator("main[data-live] h1")).ToHaveTextAsync("Directory");
+        await Assertions.Expect(phone.Page.Locator("#first-look")).ToHaveCountAsync(0);
+        await phone.Leave();
+    }
+
+    [Fact]
     public async Task A_discussion_takes_an_agreement_and_a_reply_before_it_is_live_and_says_what_still_waits_on_another_page()
     {
         var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Quick fingers"), TestContext.Current.CancellationToken);

@@ -339,7 +339,8 @@ if (panel) {
     // Blazor's script runs after this one.
     addEventListener('DOMContentLoaded', () => {
         guardFocus();
-        Blazor.start({ circuit: { reconnectionOptions } });
+        // Enhanced navigation is off. Before the router listens, it would bring in a first look that never goes live.
+        Blazor.start({ circuit: { reconnectionOptions }, ssr: { disableDomPreservation: true } });
     });
 }
 
