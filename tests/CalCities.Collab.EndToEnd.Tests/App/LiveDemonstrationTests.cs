@@ -49,6 +49,8 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await phone.WritingBox().FillAsync("Our council would support this if the applicant pays for the hearing.");
         await phone.PostButton().ClickAsync();
         await Expect(phone.Posts()).ToContainTextAsync("Our council would support this");
+        var (above, title) = (await guide.BoundingBoxAsync(), await main.Locator("h1").BoundingBoxAsync());
+        Assert.True(title!.Y >= above!.Y + above.Height, "The guide covers the debate's title.");
         await Next("Vote", picture: "1-debate");
 
         await Expect(Button(phone, "Yes")).ToBeVisibleAsync();
