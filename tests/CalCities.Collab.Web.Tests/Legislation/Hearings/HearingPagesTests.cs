@@ -165,6 +165,26 @@ public sealed class HearingPagesTests(OneHub shared) : PagesOnAHub(shared), ICla
     }
 
     [Fact, OwnHub]
+    public async Task Today_lists_hearings_by_their_days_though_a_later_one_wants_its_letters_first()
+    {
+        var (first, second) = (HearingId.Of("CS75", Day.AddDays(20)), HearingId.Of("CS64", Day.AddDays(27)));
+        foreach (var (hearing, days) in new[] { (first, 7), (second, 1) })
+        {
+            await Do(hearing, Seen());
+            HearingCommand due = new HearingCommand.Arrange(new("", "", "", California.At(Day.AddDays(days), new TimeOnly(17, 0)), false));
+            Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), hearing, new("due"), due));
+        }
+
+        var support = new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3");
+        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), support));
+        await Hub.CaughtUp();
+        await SignIn(davis);
+
+        await Shows(Render<HearingsThisWeek>(), ".week .muted",
+            "Today 1:30 p.m.", $"{HearingWords.Day(first.Day)} 1:30 p.m.", $"{HearingWords.Day(second.Day)} 1:30 p.m.");
+    }
+
+    [Fact, OwnHub]
     public async Task A_letter_is_asked_for_two_business_days_before_the_day_to_vote_by_whatever_lies_between()
     {
         // Five business days before a Monday is the Monday before it; to be in time, a vote on its letter is on Friday.
