@@ -19,14 +19,15 @@ public sealed class VoteByTests(OneHub shared) : PagesOnAHub(shared), IClassFixt
     }
 
     [Theory]
-    [InlineData(-1, false)]
-    [InlineData(1, true)]
-    public async Task An_agenda_warns_when_letters_are_due_before_its_meeting(int hoursAfterDue, bool warns)
+    [InlineData(-7 * 24)]
+    [InlineData(-1, "That leaves little time after this meeting.")]
+    [InlineData(1, "That is before this meeting.")]
+    public async Task An_agenda_warns_when_letters_are_due_before_its_meeting_or_soon_after(int hoursAfterDue, params string[] warnings)
     {
         var meets = LetterRules.Initial.Of(Hearing.Committee).DueFor(Hearing.Day).AddHours(hoursAfterDue);
         var clock = Render<VoteBy>(given => given.Add(one => one.Bill, Bill).Add(one => one.Meets, meets));
 
         await clock.WaitForElementAsync(".vote-by", Patience);
-        await Shows(clock, ".warns", warns ? ["That is before this meeting."] : []);
+        await Shows(clock, ".warns", warnings);
     }
 }
