@@ -83,8 +83,10 @@ public sealed partial class BillsPage : LiveComponent
             return "This list has no bills yet. Press “Add or edit bills”.";
         if (View.Unsorted == BillsView.Following)
             return "You follow no bills yet. Open a bill and press “Follow”. To add many at once, press “More”, then “New list”.";
-        return View.Unsorted == BillsView.All
-            ? "No bills yet. League staff import them from the Legislature."
+        if (View.Unsorted == BillsView.All)
+            return "No bills yet. League staff import them from the Legislature.";
+        return View.Unsorted.With("q", null) == BillsView.All
+            ? "No bills found. Try other words, or a number such as AB 831."
             : "No bills found. Remove a filter, or try a number such as AB 831.";
     }
 

@@ -88,12 +88,14 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
         Assert.EndsWith("house=Senate&sort=number", Address, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_search_without_a_bill_says_what_to_do_and_offers_all_of_them()
+    [Theory]
+    [InlineData("q=nonesuch", "No bills found. Try other words")]
+    [InlineData("q=nonesuch&house=Senate", "No bills found. Remove a filter")]
+    public async Task A_search_without_a_bill_says_what_to_do_and_offers_all_of_them(string query, string advice)
     {
-        var page = await Open("/bills?q=nonesuch", "No bills");
+        var page = await Open($"/bills?{query}", "No bills");
 
-        Assert.StartsWith("No bills found. Remove a filter", Text(page.Find("p.empty")), StringComparison.Ordinal);
+        Assert.StartsWith(advice, Text(page.Find("p.empty")), StringComparison.Ordinal);
         Assert.Equal("/bills", page.Find(".about-view .menu a:last-child").GetAttribute("href"));
     }
 
