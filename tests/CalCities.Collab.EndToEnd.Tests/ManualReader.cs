@@ -40,6 +40,13 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
 
     public Task PressBeside(string text, string words) => Pick(Bold(words), text);
 
+    /// <summary>Waits for the menu that holds these words. Until its page has come, the only More is the side bar's.</summary>
+    public async Task PressUnderMore(string words)
+    {
+        await PressBeside(words, "More");
+        await Press(words);
+    }
+
     /// <summary>For a part that begins folded or not, by what the page held when it opened.</summary>
     public async Task Unfold(string words)
     {

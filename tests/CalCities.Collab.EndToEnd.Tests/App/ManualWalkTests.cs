@@ -52,7 +52,8 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await using var member = await Reader("eq-member-39");
         await member.Press("Respond", "Called");
         await staff.Finds("Responses by division: 1 of");
-        await staff.Press("Withdraw", "Bills", "More", "Enter a rulemaking or other measure");
+        await staff.Press("Withdraw", "Bills");
+        await staff.PressUnderMore("Enter a rulemaking or other measure");
         await staff.Fill("What is it about?", "Small engines of parks departments");
         await staff.Page.GetByLabel("Which agency makes the rule?").FillAsync("Air Resources Board");
         await staff.Press("Enter it");
@@ -148,7 +149,8 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await using var staff = await Reader("staff", member.Page.Url);
         await staff.Press("Confirm");
         await staff.Finds("Confirmed.");
-        await staff.Press("Hearings", "More", "Letter deadlines");
+        await staff.Press("Hearings");
+        await staff.PressUnderMore("Letter deadlines");
         await staff.Finds("Each committee sets its own deadline.");
         await staff.Pick("Assembly Appropriations");
         await staff.Sees("Correct it");
