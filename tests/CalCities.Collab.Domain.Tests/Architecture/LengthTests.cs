@@ -19,10 +19,14 @@ public sealed class LengthTests
     public void No_file_is_longer_or_wider_than_the_rule_or_than_it_was()
     {
         var listed = Listed();
-        Assert.Empty(from file in Measured()
-                     let allowed = listed.GetValueOrDefault(file.Key, None)
-                     where file.Value.LinesOver > allowed.LinesOver || file.Value.WideLines > allowed.WideLines
-                     select $"{file.Key} has {file.Value}, and may have {allowed}. Split it, or wrap its lines.");
+        var problems = (
+            from file in Measured()
+            let allowed = listed.GetValueOrDefault(file.Key, None)
+            where file.Value.LinesOver > allowed.LinesOver || file.Value.WideLines > allowed.WideLines
+            select $"{file.Key} has {file.Value}, and may have {allowed}. Split it, or wrap its lines.").ToList();
+
+        // Assert.Empty would cut each message off before the file's name.
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
     }
 
     [Fact]
