@@ -1,3 +1,4 @@
+using System.Text;
 using MimeKit;
 
 namespace CalCities.Collab.Testing;
@@ -21,6 +22,18 @@ public static class MailProgram
         var reply = Write(from ?? mail.To, to, $"RE: {mail.Subject}", $"{words}\n\n{history}\n\n{mail.Text}");
         reply.References.AddRange(mail.Message.References.Append(mail.Message.MessageId!));
         return reply;
+    }
+
+    /// <summary>A mail server's report that an email failed (RFC 3464), with those of its headers that the server returns.</summary>
+    public static MimeMessage Bounce(string returnedHeaders)
+    {
+        var bounce = Write("postmaster@city.example", "hub@league.example", "Undeliverable", "It failed.");
+        var status = new MessageDeliveryStatus();
+        status.StatusGroups.Add(new() { { "Reporting-MTA", "dns; city.example" } });
+        status.StatusGroups.Add(new() { { "Action", "failed" }, { "Status", "5.1.1" }, { "Diagnostic-Code", "smtp; 550 No such user" } });
+        using var part = new MemoryStream(Encoding.ASCII.GetBytes($"Content-Type: text/rfc822-headers\n\n{returnedHeaders}\n\n"));
+        bounce.Body = new MultipartReport("delivery-status") { bounce.Body!, status, MimeEntity.Load(part) };
+        return bounce;
     }
 
     /// <summary>The unfolded lines of its calendar entry; none if it has no entry.</summary>

@@ -179,6 +179,12 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
             now = clock.GetUtcNow().ToUnixTimeMilliseconds(),
         });
 
+    internal async Task<bool> IsWaiting(string id)
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync();
+        return await connection.ExecuteScalarAsync<long>("select count(*) from outbox where id = @id and due is not null", new { id }) > 0;
+    }
+
     /// <summary>A later server returned an email that had gone. False if the hub sent none with this id.</summary>
     internal async Task<bool> MarkBounced(string id, string why)
     {

@@ -62,6 +62,24 @@ public abstract class MailContract(SharedHub shared) : IAsyncLifetime
         Assert.Equal("", await Body());
     }
 
+    [Fact]
+    public async Task A_bounce_that_comes_before_its_email_is_noted_as_sent_stays_in_the_mailbox_and_then_counts()
+    {
+        var (answer, dispatcher) = (new TaskCompletionSource(), hub.Services.GetRequiredService<IMailDispatcher>());
+        server.Filter = answer.Task;
+        await Outbox.Send(Mail("clerk@davis.example"));
+        var sending = Sender().SendDue();
+        using var bounce = MailProgram.Bounce($"Message-ID: <{(await server.Next(Ending)).Message.MessageId}>");
+
+        Assert.IsType<MailOutcome.Later>(await dispatcher.Receive(bounce));
+        Assert.Equal(MailState.Waiting, (await Newest()).State);
+        answer.SetResult();
+        await sending;
+
+        Assert.IsType<MailOutcome.Done>(await dispatcher.Receive(bounce));
+        Assert.Equal("Bounced: 550 No such user", Assert.Single(await Outbox.Failed(cancel: Ending)).Why);
+    }
+
     [SqliteFact]
     public async Task One_mail_for_which_the_server_wants_a_sign_in_waits_and_the_others_go()
     {

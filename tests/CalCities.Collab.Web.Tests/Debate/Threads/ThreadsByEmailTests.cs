@@ -217,17 +217,11 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
     [Theory, InlineData("Message-ID", true), InlineData("X-Collab-Id", true), InlineData("Subject", false)]
     public async Task A_bounce_marks_the_address_only_if_it_names_an_email_of_the_hub(string keptHeader, bool isOurs)
     {
-        using var bounce = MailProgram.Write("postmaster@city.example", "hub@league.example", "Undeliverable", "It failed.");
-        var status = new MessageDeliveryStatus();
-        status.StatusGroups.Add(new() { { "Reporting-MTA", "dns; city.example" } });
-        status.StatusGroups.Add(new() { { "Action", "failed" }, { "Status", "5.1.1" }, { "Diagnostic-Code", "smtp; 550 No such user" } });
         var replacedId = keptHeader == "Message-ID" ? "" : "Message-ID: <0100018e@relay.example>\n";
-        var headers = $"{replacedId}{keptHeader}: {toAna.Message.Headers[keptHeader]}\n\n";
-        var returned = new MimeKit.TextPart("rfc822-headers") { Text = headers };
-        bounce.Body = new MultipartReport("delivery-status") { bounce.Body!, status, returned };
-        // The next email goes only once this one is noted as sent.
-        await Say(group.Chair, "second", "@Mayor, Biggs, your view?", group.Ben);
-        await hub.Next(group.Ben, "Rates");
+        using var bounce = MailProgram.Bounce($"{replacedId}{keptHeader}: {toAna.Message.Headers[keptHeader]}");
+        // Her next email goes only once the first is noted as sent.
+        await Say(group.Chair, "second", "@Mayor, Arcata, your view?", group.Ana);
+        await hub.Next(group.Ana, "Rates");
 
         await hub.Receive(bounce);
 

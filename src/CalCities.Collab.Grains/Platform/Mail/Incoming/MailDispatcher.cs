@@ -101,9 +101,12 @@ internal sealed class MailDispatcher(
         var why = PlainText.Line(failed["Diagnostic-Code"]?.Split(';', 2)[^1] ?? failed["Status"]);
         var ids = message.BodyParts.OfType<MessagePart>()
             .SelectMany(returned => new[] { returned.Message?.Headers[MimeMessages.IdHeader], returned.Message?.MessageId });
-        foreach (var id in ids.Append(message.InReplyTo).OfType<string>())
+        foreach (var id in ids.Append(message.InReplyTo).OfType<string>().Select(id => id.Split('@')[0]))
         {
-            if (await outbox.MarkBounced(id.Split('@')[0], PlainText.Line(why[..Math.Min(why.Length, MaxWhy)])))
+            // A bounce can come before the sender has noted that the email went, as after a crash or a slow answer from the server.
+            if (await outbox.IsWaiting(id))
+                return new MailOutcome.Later();
+            if (await outbox.MarkBounced(id, PlainText.Line(why[..Math.Min(why.Length, MaxWhy)])))
                 return new MailOutcome.Done();
         }
 
