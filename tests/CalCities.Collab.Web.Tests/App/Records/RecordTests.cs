@@ -310,7 +310,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var id = $"record-name-{named.Length}";
         using var chair = await hub.ProgramOf("eq-chair");
         Assert.Equal(HttpStatusCode.OK, (await chair.Command($"/api/v1/threads/{id}/commands", id, new ThreadCommand.Open(Eq, null, title, Readers.GroupOnly))).Status);
-        await CaughtUp();
+        await hub.CaughtUp();
         using var browser = await hub.BrowserOf("eq-chair");
 
         var record = await Download(browser, "/me/record", "/me/record/download");
@@ -349,11 +349,9 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
             (chair, new ThreadCommand.Hide(new("c"), "The chair's reason.")),
         })
             Assert.Equal(HttpStatusCode.OK, (await by.Command(path, $"{id}-{made++}", command)).Status);
-        await CaughtUp();
+        await hub.CaughtUp();
         return new ThreadId(id).Stream;
     }
-
-    private async Task CaughtUp() => await hub.CaughtUp(await hub.Services.GetRequiredService<RecordQueries>().Head());
 
     private static async Task<Dictionary<string, string>> Download(HttpClient browser, string page, string action)
     {
