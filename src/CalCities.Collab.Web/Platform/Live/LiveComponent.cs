@@ -75,7 +75,12 @@ public abstract class LiveComponent : ScriptComponent
     protected async Task<Watch<TView>> Watch<TSight, TView, TEvent>(IViewedId<TSight, TView, TEvent> id, bool present = false)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        await Subscribe(id.Stream, () => Topics.Watch(id, Me, Dispatch, present && !IsFirstLook, Gone));
+        await Subscribe(id.Stream, async () =>
+        {
+            if (IsFirstLook)
+                await Topics.CatchUp<TView, TEvent>(id.Stream, Gone);
+            return await Topics.Watch(id, Me, Dispatch, present && !IsFirstLook, Gone);
+        });
 
     /// <summary>Watches a list for the signed-in member; the same topic and name give the same watch.</summary>
     protected async Task<IndexWatch<T>> WatchIndex<T>(
@@ -167,6 +172,8 @@ public abstract class LiveComponent : ScriptComponent
         if (Authentication is null || (await Authentication).User is not { Identity.IsAuthenticated: true } user)
             return;
         (caller, Me) = (user.Caller(), user.Caller().Member);
+        if (IsFirstLook)
+            await Topics.CatchUp<MemberView, MemberEvent>(Me.Stream, Gone);
         unwanted.AddRange(subscriptions.Keys);
         try
         {

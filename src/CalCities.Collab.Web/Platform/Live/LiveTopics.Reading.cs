@@ -40,6 +40,24 @@ public sealed partial class LiveTopics
         TSight.For(who, (await Current<TView, TEvent>(id.Stream, cancel))?.View ?? TView.Blank(id.Stream));
 
     /// <summary>
+    /// Brings this host's view of a stream, if it has one, up to every acknowledged command, since a hint can be late or lost. Where the
+    /// stream can't be read, the view stays as it is.
+    /// </summary>
+    internal async Task CatchUp<TView, TEvent>(StreamId stream, CancellationToken cancel) where TView : class, IView<TView, TEvent>
+    {
+        if (!views.ContainsKey(stream))
+            return;
+        try
+        {
+            await Current<TView, TEvent>(stream, cancel);
+        }
+        catch (Exception failure) when (!cancel.IsCancellationRequested)
+        {
+            Logger.LogWarning(failure, "The latest version of {Stream} can't be read.", stream);
+        }
+    }
+
+    /// <summary>
     /// The view that this host's pages share, once it has reached the version that the stream's grain has committed. Null for a stream
     /// without events, so a made-up address leaves nothing to follow.
     /// </summary>

@@ -58,6 +58,34 @@ public sealed class OpeningTests : BunitContext
         Task Count(Action step) => Task.FromResult(Interlocked.Increment(ref steps));
     }
 
+    [Theory]
+    [InlineData(false, "eq-chair: Chair")]
+    [InlineData(true, "Nothing to see")]
+    public async Task A_first_look_has_every_acknowledged_command_although_its_hint_was_lost(bool isSuspended, string shown)
+    {
+        await using var earlier = await log.Topics.Watch(new GroupId("eq"), me, _ => Task.CompletedTask, cancel: Cancel);
+        log.OnNotice = _ => { };
+        Eq.Append(me, new GroupEvent.SeatFilled(me, Role.Chair));
+        if (isSuspended)
+            log.Of<MemberEvent>(me.Stream).Append(me, new MemberEvent.Suspended("Left office"));
+
+        var page = Open(isLive: false);
+
+        await page.WaitForAssertionAsync(() => Assert.NotEqual("Loading", page.Find("p").TextContent), Patience);
+        Assert.Equal(shown, await page.InvokeAsync(() => page.Find("li, p").TextContent));
+    }
+
+    [Fact]
+    public async Task A_first_look_shows_what_the_host_has_when_the_stream_cannot_be_asked()
+    {
+        await using var earlier = await log.Topics.Watch(new GroupId("eq"), me, _ => Task.CompletedTask, cancel: Cancel);
+        log.BeforeCall = () => throw new TimeoutException();
+
+        var page = Open(isLive: false);
+
+        await page.WaitForAssertionAsync(() => Assert.Equal("Environmental Quality", page.Find("h2").TextContent), Patience);
+    }
+
     [Fact]
     public async Task A_first_look_goes_out_without_what_gives_no_answer_in_time()
     {
