@@ -90,7 +90,10 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
         page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal), Patience);
 
     /// <summary>Like <see cref="Shows"/>, for a queue: its reader asks for the rows that have arrived.</summary>
-    protected static async Task Queues<T>(IRenderedComponent<T> page, string selector, params string[] texts) where T : IComponent
+    protected static Task Queues<T>(IRenderedComponent<T> page, string selector, params string[] texts) where T : IComponent =>
+        Queues(page, () => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal));
+
+    protected static async Task Queues<T>(IRenderedComponent<T> page, Action assertion) where T : IComponent
     {
         const string Arrivals = "button[value=arrivals]";
         for (var isShown = false; !isShown;)
@@ -100,7 +103,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
                 Assert.Empty(page.FindAll(".queue .skeleton"));
                 isShown = page.FindAll(Arrivals).Count == 0;
                 if (isShown)
-                    Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal);
+                    assertion();
             }, Patience);
             await page.InvokeAsync(() => page.FindAll(Arrivals) is [var button] ? button.ClickAsync(new()) : Task.CompletedTask);
         }

@@ -51,8 +51,8 @@ public sealed class AnalystsHourTests(Chromium chromium)
         await Import(admin, isAmended: true, "0 new, 1 changed");
 
         await colleague.Page.GotoAsync("/inbox?show=bills");
-        await Expect(colleague.Page.Locator(".queue li").Filter(new() { HasText = "1 bill on “Council priorities” changed" }))
-            .ToContainTextAsync("AB 7002: Amended");
+        var news = colleague.Page.Locator(".queue li").Filter(new() { HasText = "1 bill on “Council priorities” changed" });
+        await Expect(await OnPage.InInbox(colleague, news)).ToContainTextAsync("AB 7002: Amended");
         Assert.Empty(await colleague.SeriousBarriers());
         await analyst.Page.GetByRole(AriaRole.Link, new() { Name = "Report to the council" }).ClickAsync();
         await analyst.Page.GetByLabel("Include the notes").CheckAsync();

@@ -20,7 +20,7 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         // What was there before is read.
         await hub.CaughtUp();
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "Inbox" }).ClickAsync();
-        await Assertions.Expect(follower.Page.Locator($"[aria-label=Notifications] a[href^='/threads/{thread}#']")).ToBeVisibleAsync();
+        await OnPage.InInbox(follower, follower.Page.Locator($"[aria-label=Notifications] a[href^='/threads/{thread}#']"));
         await NoRowMovesWhenTheFirstIsDismissed(follower);
         await follower.Page.GetByRole(AriaRole.Button, new() { Name = "Mark all read" }).ClickAsync();
         await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "All read" })).ToBeVisibleAsync();

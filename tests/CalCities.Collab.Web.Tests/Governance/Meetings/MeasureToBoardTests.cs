@@ -47,7 +47,7 @@ public sealed class MeasureToBoardTests : PagesOnAHub
         list = NeedsYou();
         await Says("It was adopted 3–2, and needs at least two thirds of the members present.");
 
-        Task Says(string text) => list.WaitForAssertionAsync(() => Assert.Contains(text, list.Markup, StringComparison.Ordinal), Patience);
+        Task Says(string text) => Queues(list, () => Assert.Contains(text, list.Markup, StringComparison.Ordinal));
     }
 
     [Fact]
