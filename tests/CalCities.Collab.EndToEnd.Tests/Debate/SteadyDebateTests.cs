@@ -222,6 +222,31 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_draft_that_is_posted_while_a_second_tab_starts_leaves_that_tab()
+    {
+        await using var debate = await FastDebate.Start(hub.Address, posts: 1);
+        await using var writer = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
+        await writer.WritingBox().FillAsync("Ours don’t.");
+        await Polling.Until("the hub has the draft", async () =>
+            (await (await writer.Page.APIRequest.GetAsync(writer.Page.Url)).TextAsync()).Contains("Ours don", StringComparison.Ordinal));
+        var (second, isPosted) = (await writer.Page.Context.NewPageAsync(), new TaskCompletionSource());
+        await second.RouteAsync("**/composer.*js", async script =>
+        {
+            await isPosted.Task;
+            await script.ContinueAsync();
+        });
+        await second.GotoAsync($"/threads/{debate.Thread}", new() { WaitUntil = WaitUntilState.Commit });
+        await Expect(second.Locator("#live .composer textarea")).ToHaveValueAsync("Ours don’t.");
+
+        await writer.PostButton().ClickAsync();
+        await Expect(second.Locator("#live .posts .words").Last).ToHaveTextAsync("Ours don’t.");
+        isPosted.SetResult();
+
+        await Expect(second.Locator("#live .composer textarea")).ToHaveValueAsync("");
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_long_discussion_shows_its_opening_post_and_prints_every_post_from_the_first_page_on()
     {
         await using var debate = await FastDebate.Start(hub.Address, PostWindow.AtFirst + 5);

@@ -335,8 +335,8 @@ class Composer {
         line.onReconnect.add(this.saveSoon);
         this.saveSoon();
         this.names.askLater();
-        if (this.draft.revision === this.savedRevision || this.queue.waiting.length) return;
-        this.signalWriting();
+        if (!this.draft.revision || this.queue.waiting.length) return;
+        if (this.draft.revision !== this.savedRevision) this.signalWriting();
         this.leaveIfPosted();
     }
 
