@@ -77,6 +77,17 @@ internal static class MeetingSteps
         await Press(visitor, $"{answer} for this member");
     }
 
+    /// <summary>Waits until both pages show that the speech has ended, since a press on an earlier scene is refused.</summary>
+    public static async Task EndSpeech(Visitor chair, Visitor clerk)
+    {
+        await Assertions.Expect(Floor(clerk)).ToBeVisibleAsync();
+        await Press(chair, "Done speaking");
+        await Assertions.Expect(Button(chair, "Done speaking")).ToHaveCountAsync(0);
+        await Assertions.Expect(Floor(clerk)).ToHaveCountAsync(0);
+
+        static ILocator Floor(Visitor visitor) => Part(visitor, "Speakers").Filter(new() { HasText = "has the floor" });
+    }
+
     /// <summary>The place on the agenda of the first item that has these words.</summary>
     public static Task<int> PlaceOf(Visitor visitor, string words) =>
         Part(visitor, "Agenda").Locator("li").Filter(new() { HasText = words })
@@ -85,6 +96,8 @@ internal static class MeetingSteps
     /// <summary>From the roll to an open roll call on the motion that is ready.</summary>
     public static async Task OpenTheVote(Visitor chair, Visitor member, int item)
     {
+        // The button is replaced once the agenda is posted.
+        await Assertions.Expect(chair.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("When members begin to arrive");
         await Press(chair, "Open the roll");
         await Press(chair, "Yes, open the roll now");
         await Press(chair, "I am in the room");

@@ -161,6 +161,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, title);
         await Post(thread, 1, count);
+        await hub.CaughtUp();
         return thread;
     }
 

@@ -43,6 +43,7 @@ public sealed class BallotMarksTests(Chromium chromium)
         await Expect(Choice(phone, "Secretary", 1)).ToHaveValueAsync("3");
         await Choice(phone, "President", 1).SelectOptionAsync("1");
         await Choice(phone, "President", 2).SelectOptionAsync("0");
+        await MarksAreStored(phone);
         await phone.Page.ReloadAsync();
         await Expect(Choice(phone, "President", 2)).ToHaveValueAsync("0");
         await Press(phone, "Replace ballot");
@@ -64,8 +65,13 @@ public sealed class BallotMarksTests(Chromium chromium)
 
     private static ILocator Choice(Visitor voter, string office, int rank) => Office(voter, office).GetByLabel($"Choice {rank}");
 
+    /// <summary>The script that stores them starts a moment after the ballot is drawn.</summary>
+    private static async Task MarksAreStored(Visitor phone) =>
+        await phone.Page.WaitForFunctionAsync("() => JSON.stringify(sessionStorage).includes(':ballot')");
+
     private static async Task HalfMadeMarksSurvive(Visitor phone)
     {
+        await MarksAreStored(phone);
         await phone.Page.EvaluateAsync("Blazor.navigateTo('/bills')");
         await Expect(Button(phone, "Cast ballot")).ToHaveCountAsync(0);
         await phone.Page.GoBackAsync();

@@ -122,7 +122,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await Assertions.Expect(Button(chair, "Done speaking")).ToHaveCountAsync(0);
         await Press(chair, $"Next speaker: {Name(AtKeyboard)}");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(AtKeyboard)} has the floor");
-        await Press(chair, "Done speaking");
+        await EndSpeech(chair, clerk);
         await Press(clerk, $"Recognize {Name(WithoutDevice)}");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(WithoutDevice)} has the floor");
         await Press(chair, "Done speaking");

@@ -126,6 +126,8 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await visitor.SignIn("staff");
         foreach (var page in new[] { "/me", "/admin/accounts?q=davis" })
             await Look(page);
+        // A desk whose circuit is still starting would be refused without its cookie.
+        await visitor.Page.GotoAsync("/health/live");
         await visitor.Page.Context.ClearCookiesAsync();
         await visitor.SignIn("clerk");
         await Look("/codes?q=davis");
