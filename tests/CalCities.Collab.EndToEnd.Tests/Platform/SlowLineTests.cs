@@ -56,6 +56,33 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
         await chair.Leave();
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_new_page_s_heading_takes_the_focus_only_if_nothing_on_the_page_has_it(bool opensMenu)
+    {
+        await using var staff = await Enter("staff", "/meetings");
+        await staff.Loaded();
+        await staff.Page.EvaluateAsync("""
+            () => new MutationObserver((_, watching) => {
+              if (!document.querySelector('.hearings-page')) return;
+              window.held = [];
+              watching.disconnect();
+            }).observe(document.body, { childList: true, subtree: true })
+            """);
+        await staff.Page.Locator(".places a[href='/hearings']").ClickAsync();
+        var menu = staff.Page.Locator(".hearings-page .menu > summary").First;
+        await menu.WaitForAsync();
+        if (opensMenu)
+            await menu.ClickAsync();
+
+        await Finger.FreeTheLineAndWaitForFocus(staff.Page);
+
+        await Expect(opensMenu ? menu : staff.Page.Locator("h1")).ToBeFocusedAsync();
+        await Expect(staff.Page.Locator(".menu[open]")).ToHaveCountAsync(opensMenu ? 1 : 0);
+        await staff.Leave();
+    }
+
     [Fact]
     public async Task A_page_keeps_working_when_the_control_that_should_get_the_focus_is_gone()
     {
