@@ -80,6 +80,16 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
         return all.ToImmutableDictionary(one => one.Key, one => new VotingRecord([.. one.Value]));
     }
 
+    /// <summary>How a vote on the bill itself stands to a position on that text.</summary>
+    public static Verdict Judge(Ballot ballot, Position position)
+    {
+        if (PositionFact.AsksForAye(position) is not { } asksForAye)
+            return Verdict.NoSide;
+        if (ballot == Ballot.NotVoting)
+            return Verdict.NotVoting;
+        return asksForAye == (ballot == Ballot.Aye) ? Verdict.With : Verdict.Against;
+    }
+
     private static Verdict? WhyLeftOut(ListedRollCall call, PositionPeriod? period, ImmutableArray<BillPrint> prints)
     {
         if (call.Kind != RollCallKind.OnTheBill)
@@ -90,7 +100,4 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
             return Verdict.NoSide;
         return period.IsAboutTextOn(call.Day, prints) ? null : Verdict.OtherText;
     }
-
-    private static Verdict Judge(Ballot ballot, Position position) => ballot == Ballot.NotVoting ? Verdict.NotVoting
-        : PositionFact.AsksForAye(position) == (ballot == Ballot.Aye) ? Verdict.With : Verdict.Against;
 }
