@@ -35,8 +35,8 @@ public sealed class LayersTests
     /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>
     private static readonly string[] Readers =
     [
-        "BillMoveIndex", "BillOutlook", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue",
-        "VoteCount", "VotingRecord",
+        "BillMoveIndex", "BillOutlook", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecentResults",
+        "RecordedVote", "Venue", "VoteCount", "VotingRecord",
     ];
 
     /// <summary>They record nothing, and all slices must count, cite, search and check sessions alike.</summary>
@@ -98,6 +98,7 @@ public sealed class LayersTests
             where SliceOf(named) != SliceOf(type) && !Shared.Contains(SliceOf(named))
             where (SliceOf(type), SliceOf(named)) is not ("Search", "CommonNames")
             where (type.Name, SliceOf(named)) is not ("Nomination" or "NominationRules" or "FloorElectionNotices", "Elections")
+            where (type.Name, named.Name) is not ("PolicyAreaQueries", "RecentResults")
             where named != typeof(IPrivacyView) && named != typeof(Positions.CityPositionQueries)
             where !Told.Contains(named) && !(Follows(type) && (Happened.Contains(named) || Asked.Contains(named)))
             select $"{type.FullName} names {named.FullName}");

@@ -34,12 +34,10 @@ public sealed record BillOutlook(BillStatus Status, DecidingBody? Holder, int St
     /// <param name="hearings">Each holds this bill alone.</param>
     public static BillOutlook Of(BillProgress bill, IEnumerable<HearingRow> hearings, LegislativeCalendar calendar, DateTimeOffset now)
     {
-        var outlook = new BillOutlook(bill.Status, bill.Holder, bill.StepsDone, bill.Steps);
+        var (known, today) = (hearings.ToList(), California.Day(now));
+        var outlook = AfterResults(bill, known);
         if (bill.Status.HasEnded)
             return outlook;
-        var (known, today) = (hearings.OrderBy(row => row.Hearing.Day).ToList(), California.Day(now));
-        if (known.FindLast(row => IsNewerThanHistory(row, bill)) is { } heard)
-            outlook = outlook.After(heard);
         if (Coming(known, now).ToList() is [var first, ..] coming)
             return outlook.SetFor(first, today) with { TakesLetters = coming.Find(row => row.LettersDue > now) };
         if (outlook.Status.IsStopped || outlook.Status.State == BillState.Inactive || outlook.Holder is not { } holder)
@@ -52,6 +50,15 @@ public sealed record BillOutlook(BillStatus Status, DecidingBody? Holder, int St
         if (holder.Code == SenateRules)
             return outlook with { NextInWords = "Waits to be assigned" };
         return outlook with { Next = holder, NextInWords = outlook.Undated(holder) };
+    }
+
+    /// <summary>The status and the holder, without what comes next. They depend on no clock, so queries can filter by them.</summary>
+    /// <param name="hearings">Each holds this bill alone.</param>
+    public static BillOutlook AfterResults(BillProgress bill, IEnumerable<HearingRow> hearings)
+    {
+        var outlook = new BillOutlook(bill.Status, bill.Holder, bill.StepsDone, bill.Steps);
+        var heard = hearings.OrderBy(row => row.Hearing.Day).LastOrDefault(row => IsNewerThanHistory(row, bill));
+        return heard is null || bill.Status.HasEnded ? outlook : outlook.After(heard);
     }
 
     /// <summary>The committee hearings that a bill is set for and that have no result, the soonest first.</summary>

@@ -77,6 +77,13 @@ public sealed partial record BillStatus(BillState State, string Words)
         _ => state.ToString(),
     };
 
+    /// <summary>The state that a filter asks for by its <see cref="NameOf"/>; null for any other words.</summary>
+    public static BillState? StateNamed(string? name) =>
+        Enum.GetValues<BillState>().Where(state => state != BillState.Unknown && NameOf(state) == name).Cast<BillState?>().FirstOrDefault();
+
+    /// <summary>Whether a list that is filtered by this <see cref="NameOf"/> has the bill. Ask it of the bill's outlook.</summary>
+    public bool Matches(string filter) => StateNamed(filter) == State;
+
     private static BillStatus OfMeasure(BillView bill, MeasureFacts facts) => bill.End switch
     {
         "Adopted" => new(BillState.Adopted, "Adopted"),

@@ -58,6 +58,9 @@ public sealed record BillSearch(
     public ImmutableArray<BillId>? Among { get; init; }
 
     public int PageSize { get; init; } = BillQueries.PageSize;
+
+    /// <summary>Whether a hearing's result can change what it finds.</summary>
+    public bool DependsOnResults => !string.IsNullOrEmpty(Status) || !string.IsNullOrEmpty(Committee);
 }
 
 /// <summary>A bill in a list; LastDate is null before any action.</summary>
@@ -131,6 +134,9 @@ public sealed class BillQueries(IHubDatabase database)
 
     private readonly SearchQueries searches = new(database);
 
+    /// <summary>A condition on a column "bill": it isn't among @recent, the bills of <see cref="RecentResults"/>.</summary>
+    private string HasNoRecentResult => $"not ({Dialect.Among(database.IsPostgres, "bill", "@recent")})";
+
     public async Task<FoundBills> Find(BillSearch search, CancellationToken cancel = default)
     {
         var matches = string.IsNullOrWhiteSpace(search.Text)
@@ -139,7 +145,7 @@ public sealed class BillQueries(IHubDatabase database)
         // Punctuation alone narrows nothing.
         if (matches is { Reading.Query.Terms.IsEmpty: true })
             matches = null;
-        var (where, parameters) = Where(search, matches);
+        var (where, parameters) = await Where(search, matches, cancel);
         var order = search.Order switch
         {
             BillOrder.Number => "years desc, measure, session, number",
@@ -179,7 +185,7 @@ public sealed class BillQueries(IHubDatabase database)
             return all with { InOtherSessions = all.Total, IsOfOtherSessions = true };
         }
 
-        var (where, parameters) = Where(search, own.Matches);
+        var (where, parameters) = await Where(search, own.Matches, cancel);
         var total = await database.Read(connection => connection.ExecuteScalarAsync<int>(
             new CommandDefinition($"select count(*) from bills {where}", parameters, cancellationToken: cancel)), cancel);
         return own with { InOtherSessions = total - own.Total };
@@ -232,20 +238,34 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>The committees in which bills are now.</summary>
     public async Task<ImmutableArray<Committee>> CommitteesWithBills(CancellationToken cancel = default)
     {
+        var recent = await RecentResults.Read(database, cancel);
         var rows = await database.Read(connection => connection.QueryAsync<(string Code, string House, string Name)>(new CommandDefinition(
-            $"select code, house, name from {LatestCommittees} c where code in (select location from bills where secondary = 'Committee') order by house, name", cancellationToken: cancel)), cancel);
+            $"""
+            select code, house, name from {LatestCommittees} c
+            where code in (select location from bills where secondary = 'Committee' and {HasNoRecentResult})
+                or (code like 'C%' and {Dialect.Among(database.IsPostgres, "code", "@holders")})
+            order by house, name
+            """, new { recent = recent.Bills, holders = recent.Holders }, cancellationToken: cancel)), cancel);
         return [.. rows.Select(row => new Committee(row.Code, row.House, row.Name))];
     }
 
     /// <summary>The states that bills are in now.</summary>
-    public async Task<ImmutableArray<BillState>> States(CancellationToken cancel = default) =>
-        [.. await database.Read(connection => connection.QueryAsync<BillState>(new CommandDefinition(
-            """
+    public async Task<ImmutableArray<BillState>> States(CancellationToken cancel = default)
+    {
+        var recent = await RecentResults.Read(database, cancel);
+        var inHistories = await database.Read(connection => connection.QueryAsync<BillState>(new CommandDefinition(
+            $"""
             with recursive states (state) as (
                 select min(state) from bills where state > 0
                 union all select (select min(state) from bills where state > s.state) from states s where s.state is not null)
-            select state from states where state is not null order by state
-            """, cancellationToken: cancel)), cancel)];
+            select state from states s where exists (select 1 from bills where state = s.state and {HasNoRecentResult})
+            """, new { recent = recent.Bills }, cancellationToken: cancel)), cancel);
+        return [.. inHistories.Union(recent.States).Order()];
+    }
+
+    /// <summary>It changes when a hearing's result changes what a filter finds or offers. Follow it on the topic of all hearings.</summary>
+    public async Task<string> ResultsFingerprint(CancellationToken cancel = default) =>
+        (await RecentResults.Read(database, cancel)).Fingerprint();
 
     /// <summary>For each session whose end no extract confirms, what an admin should do about it; the latest first.</summary>
     public async Task<ImmutableArray<string>> UnconfirmedSessions(CancellationToken cancel = default)
@@ -289,7 +309,7 @@ public sealed class BillQueries(IHubDatabase database)
             DateTime.TryParseExact(row.AsOf, "s", CultureInfo.InvariantCulture, DateTimeStyles.None, out var asOf) ? asOf : default, row.Fingerprint), StringComparer.Ordinal);
     }
 
-    private (string Sql, DynamicParameters Parameters) Where(BillSearch search, BillMatches? matches)
+    private async Task<(string Sql, DynamicParameters Parameters)> Where(BillSearch search, BillMatches? matches, CancellationToken cancel)
     {
         List<string> conditions = [];
         var parameters = new DynamicParameters();
@@ -299,14 +319,21 @@ public sealed class BillQueries(IHubDatabase database)
             parameters.Add(name, value);
         }
 
+        var recent = search.DependsOnResults ? await RecentResults.Read(database, cancel) : RecentResults.None;
+        void NarrowByOutlook(string inHistory, string name, object value, string[] byResult)
+        {
+            Narrow($"(({inHistory} and {HasNoRecentResult}) or {Dialect.Among(database.IsPostgres, "bill", $"@by_{name}")})", name, value);
+            parameters.Add($"by_{name}", byResult);
+            parameters.Add("recent", recent.Bills);
+        }
+
         if (!string.IsNullOrEmpty(search.House))
             Narrow("house = @house", "house", search.House);
-        if (!string.IsNullOrEmpty(search.Committee))
-            Narrow("secondary = 'Committee' and location = @committee", "committee", search.Committee);
+        if (search.Committee is [_, ..] committee)
+            NarrowByOutlook("secondary = 'Committee' and location = @committee", "committee", committee, recent.HeldBy(committee));
         // Links and programs may ask by the Legislature's own statuses too.
-        var asked = Enum.GetValues<BillState>().FirstOrDefault(state => BillStatus.NameOf(state) == search.Status);
-        if (asked != BillState.Unknown)
-            Narrow("state = @state", "state", (int)asked);
+        if (BillStatus.StateNamed(search.Status) is { } asked)
+            NarrowByOutlook("state = @state", "state", (int)asked, recent.WithStatus(search.Status!));
         else if (!string.IsNullOrEmpty(search.Status))
             Narrow("status = @status", "status", search.Status);
         if (search.Session is { } session)

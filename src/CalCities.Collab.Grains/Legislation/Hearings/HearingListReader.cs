@@ -10,7 +10,7 @@ namespace CalCities.Collab.Hearings;
 internal sealed record HearingFilter(string Hearings, string Bills)
 {
     /// <summary>A bill that is gone from a floor's file had no hearing that could be called off.</summary>
-    private const string IsListed = "not (b.hearing like '_FLOOR-%' and b.standing = @gone)";
+    internal const string IsListed = "not (b.hearing like '_FLOOR-%' and b.standing = @gone)";
 
     /// <summary>A floor's day without bills is left out, unless it was canceled.</summary>
     private const string IsWorthListing =
@@ -32,7 +32,7 @@ internal sealed class HearingListReader(DbConnection connection, CancellationTok
     private const int MaxRows = 500;
 
     /// <summary>Staff's time wins. Theirs is negative where it names no hour.</summary>
-    private const string Clock = "case when h.staff_clock is null then h.clock when h.staff_clock >= 0 then h.staff_clock end";
+    internal const string Clock = "case when h.staff_clock is null then h.clock when h.staff_clock >= 0 then h.staff_clock end";
 
     private const string BillsToHear = "hearing_bills b where b.hearing = h.id and b.standing = @set";
 
@@ -59,6 +59,9 @@ internal sealed class HearingListReader(DbConnection connection, CancellationTok
         var rows = await Query<StoredRule>("select code, counts, number, hour, lists, page, year from letter_rules", null);
         return new(rows.ToImmutableDictionary(row => row.Code, row => row.ToRule(), StringComparer.Ordinal));
     }
+
+    /// <summary>"Assembly Local Government", or "Senate floor".</summary>
+    internal static string NameOf(HearingId hearing, string committee) => $"{hearing.House} {(hearing.IsFloor ? "floor" : committee)}";
 
     private static DateTimeOffset? InstantOf(long? stored) => stored is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : null;
 
@@ -120,7 +123,7 @@ internal sealed class HearingListReader(DbConnection connection, CancellationTok
         public HearingRow ToHearingRow(LetterRules rules, ImmutableArray<HearingBillRow> bills)
         {
             var hearing = new HearingId(Id);
-            var (name, rule) = ($"{hearing.House} {(hearing.IsFloor ? "floor" : Name)}", rules.Of(hearing.Committee));
+            var (name, rule) = (NameOf(hearing, Name), rules.Of(hearing.Committee));
             var due = InstantOf(LettersDue) ?? rule.DueFor(hearing.Day);
             var isDueKnown = LettersDue is not null || rules.IsChecked(hearing.Committee, hearing.Day);
             TimeOnly? clock = Clock is { } minutes ? TimeOf(minutes) : null;

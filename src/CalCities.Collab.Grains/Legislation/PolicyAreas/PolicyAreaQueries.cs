@@ -104,10 +104,12 @@ public sealed class PolicyAreaQueries(IHubDatabase database)
                 rewrite, committees, sections
             from bills where years = @years order by measure, session, number
             """, values, cancel);
+        var recent = await RecentResults.Read(database, cancel);
         return [.. rows.Select(ToBill)];
 
         BillToReview ToBill(Row row) =>
-            new(new(row.Bill), row.Subject, row.Authors, row.Status, row.State >= BillQueries.FirstEndedState, row.Rewrite)
+            new(new(row.Bill), row.Subject, row.Authors, recent.StatusOf(row.Bill) ?? row.Status,
+                row.State >= BillQueries.FirstEndedState, row.Rewrite)
             {
                 Committees = [.. PrintOutline.Split(row.Committees).Select(code => (code, names.GetValueOrDefault(code, code)))],
                 Sections = [.. PrintOutline.Split(row.Sections)],

@@ -27,7 +27,7 @@ public sealed partial class BillsPage : LiveComponent
     /// <summary>A parameter from the query also makes Blazor follow every other change of the address.</summary>
     [SupplyParameterFromQuery] private string? List { get; set; }
 
-    protected override bool FollowsEveryChange => List is not null;
+    protected override bool FollowsEveryChange => true;
 
     private BillsView View { get; set; } = BillsView.All;
 
@@ -39,11 +39,13 @@ public sealed partial class BillsPage : LiveComponent
         list = view.List is { } id && id.Stream.IsWellFormed() ? await Watch(id) : null;
         ImmutableArray<BillId> listed = list?.View is { Head.IsDeleted: false } own ? [.. own.Entries.Select(entry => entry.Bill)] : [];
         var asked = search = view.Search(Me, listed);
-        choices = await WatchIndex(BillQueries.Topic, "choices", async cancel => new BillChoices(
+        // A list follows one topic. The lists that a hearing's result changes have the results in their names, so they are read anew.
+        var results = await WatchIndex(HearingQueries.TopicOfAll, "results", Queries.ResultsFingerprint, (_, all) => all);
+        choices = await WatchIndex(BillQueries.Topic, $"choices {results.Result}", async cancel => new BillChoices(
             await Queries.CommitteesWithBills(cancel), await Queries.States(cancel), await Queries.Sessions(cancel), await Groups.Areas()),
             (_, all) => all);
-        rows = await WatchIndex(TopicOf(view), $"{view.Query} {asked.FollowedBy} {string.Join(' ', listed)}",
-            cancel => view.Find(Queries, asked, cancel), (_, page) => page);
+        var name = $"{view.Query} {asked.FollowedBy} {string.Join(' ', listed)} {(asked.DependsOnResults ? results.Result : "")}";
+        rows = await WatchIndex(TopicOf(view), name, cancel => view.Find(Queries, asked, cancel), (_, page) => page);
         var isCurrent = view.List is null && view["session"] == "" && rows.Result is { IsOfOtherSessions: false };
         var years = isCurrent ? choices.Result?.Sessions.FirstOrDefault() : asked.Session;
         minded = await WatchIndex(HearingQueries.TopicOfAll, $"minded {years}",

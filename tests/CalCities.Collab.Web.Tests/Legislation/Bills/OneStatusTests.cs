@@ -59,6 +59,31 @@ public sealed class OneStatusTests
             Assert.Equal([status], (await browser.Read($"/bills/{id}")).Says(".now-at > :last-child"));
     }
 
+    [Fact]
+    public async Task Each_filter_offers_and_finds_the_bills_whose_rows_show_its_status_or_committee()
+    {
+        await using var host = await WholeHost.Start();
+        var staff = await host.Join("staff", "Lobbyist", null, Duty.Staff);
+        var ids = await Fill(host, staff);
+        using var browser = await host.Browser(staff);
+        var viewer = new Viewer(staff, new("Lobbyist", null, Duty.Staff, []));
+        var shown = ids.Zip(await host.Services.GetRequiredService<LeagueBills>().Read(ids, viewer, Cancel),
+            (id, bill) => (Number: id.Number!.ToString(), bill.Outlook)).ToList();
+        Assert.Contains(shown, bill => bill.Outlook is { Heard: not null, Status.State: BillState.Failed });
+
+        Assert.Equal(shown.Select(bill => bill.Outlook.Status.State).Distinct().Order().Select(BillStatus.NameOf).Prepend("Any"),
+            (await browser.Read("/bills")).Says("select#status option"));
+        foreach (var filter in Enum.GetValues<BillState>().Skip(1).Select(BillStatus.NameOf))
+        {
+            Assert.Equal(shown.Where(bill => bill.Outlook.Status.Matches(filter)).Select(bill => bill.Number),
+                await Found($"status={Uri.EscapeDataString(filter)}"));
+        }
+
+        Assert.Equal(shown.Where(bill => bill.Outlook.Holder?.Code == "CX15").Select(bill => bill.Number), await Found("committee=CX15"));
+
+        async Task<string[]> Found(string query) => (await browser.Read($"/bills?{query}&sort=number")).Says(".bills .no");
+    }
+
     private static async Task<List<BillId>> Fill(WholeHost host, MemberId staff)
     {
         var random = new Random(Seed);
