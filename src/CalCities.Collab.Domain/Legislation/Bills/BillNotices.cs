@@ -22,7 +22,7 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
     /// <summary>New text, for the members of a group that has the bill on its agenda.</summary>
     public static readonly NoticeType ChangedOnAgenda = new("bill-on-agenda-changed", InboxKind.Bills, NoticeType.AnyMember);
 
-    public static int Version => 4;
+    public static int Version => 5;
 
     public static IEnumerable<NoticeAction> When(Recorded<BillEvent> recorded)
     {
@@ -121,7 +121,8 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
     private static Notice About(BillId bill, BillNews news)
     {
         var number = bill.Number?.ToString() ?? bill.Value;
-        return new(Changed, SubjectId.Of(bill.Stream), number, Sentence(number, news.Kind), $"/bills/{bill}")
+        var address = news.Kind == BillNewsKind.Amended ? $"/bills/{bill}/changes" : $"/bills/{bill}";
+        return new(Changed, SubjectId.Of(bill.Stream), number, Sentence(number, news.Kind), address)
         {
             Excerpt = news.Words,
             Key = news.Key,

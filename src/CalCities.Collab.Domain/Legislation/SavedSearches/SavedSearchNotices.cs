@@ -16,7 +16,7 @@ public sealed class SavedSearchNotices : INoticeRules<SavedSearchEvent>
 
     public static readonly NoticeType Paused = new("search-paused", InboxKind.Searches, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<SavedSearchEvent> recorded)
     {
@@ -24,7 +24,7 @@ public sealed class SavedSearchNotices : INoticeRules<SavedSearchEvent>
         return recorded.Event switch
         {
             SavedSearchEvent.Found { Count: 1, Bills: [var one] } e =>
-                [new Notify(owner, new(Found, subject, e.Text, Sentence(one, Quoted(e.Text)), $"/bills/{one.Bill}")
+                [new Notify(owner, new(Found, subject, e.Text, Sentence(one, Quoted(e.Text)), AddressOf(one))
                 {
                     Excerpt = Notice.Shorten(one.Subject),
                 })],
@@ -69,6 +69,9 @@ public sealed class SavedSearchNotices : INoticeRules<SavedSearchEvent>
         var rest = found.Count - MaxNamed;
         return string.Join(' ', rest > 0 ? groups.Append(string.Create(CultureInfo.InvariantCulture, $"And {rest:N0} more.")) : groups);
     }
+
+    private static string AddressOf(FoundBill found) =>
+        found.Reason == MatchReason.Amended ? $"/bills/{found.Bill}/changes" : $"/bills/{found.Bill}";
 
     private static string AddressOf(int number) => string.Create(CultureInfo.InvariantCulture, $"/search/saved?search={number}");
 }

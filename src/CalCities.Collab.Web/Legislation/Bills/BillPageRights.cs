@@ -10,7 +10,7 @@ internal sealed class BillPageRights : IRights
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
             "page /bills", "page /deadlines", "page /bills/new", "page /bills/{Id}", "page /bills/{Id}/text/{Print}",
             "page /bills/{Id}/analyses/{Analysis}", "GET /bills/{bill}/analyses/{analysis}/original",
-            "page /bills/{Id}/compare/{From}/{To}", "GET /bills/{bill}/files/{hash}"),
+            "page /bills/{Id}/compare/{From}/{To}", "page /bills/{Id}/changes", "GET /bills/{bill}/files/{hash}"),
         new("any", ActorKinds.Staff, BillRefusals.OnlyStaff, "page /bills/{Id}/versions"),
     ];
 }

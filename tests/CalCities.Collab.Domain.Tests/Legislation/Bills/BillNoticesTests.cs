@@ -23,6 +23,7 @@ public sealed class BillNoticesTests
         var tell = actions.Cast<NoticeAction.Notify>().ToList();
         Assert.Equal([(isTold, "print:98AMD", new ToldOnce()), (isTold, "print:98AMD", new ToldOnce("agenda"))],
             tell.Select(one => (!one.To.IsNobody, one.Notice.Key, one.Once)));
+        Assert.All(tell, one => Assert.Equal($"/bills/{Trees}/changes", one.Notice.Address));
     }
 
     [Fact]

@@ -38,6 +38,7 @@ public sealed class PrintPagesTests : IAsyncLifetime
         Assert.Contains("&lt;script&gt;alert(1)&lt;/script&gt;", compared, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert(1)", compared, StringComparison.Ordinal);
         Assert.DoesNotContain("gut and amend", compared, StringComparison.Ordinal);
+        Assert.Contains("is for [added: all] people", Words(await Page("/bills/202520260SB9002/changes")), StringComparison.Ordinal);
 
         var staff = await host.Join("staff", "Lobbyist", null, Members.Duty.Staff);
         var ruling = new BillCommand.RuleOnRewrite("20250SB900298AMD", IsRewrite: true, "It is about the coast now.");

@@ -8,6 +8,7 @@ using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
+using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Positions;
 
@@ -192,6 +193,22 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
     }
 
     [Fact]
+    public async Task Staff_confirm_beside_the_warning_on_the_bills_overview()
+    {
+        await Resolve(board, GroupPower.Decides, Position.Oppose);
+        view = await Observe(Amended(OwnBill.Subject!));
+        await SignIn(staff);
+        var page = Render<BillOverview>(p => p.Add(c => c.Bill, view).Add(c => c.Legislature, null));
+        await Shows(page, ".head .stale a", "See what changed");
+
+        await Type(page, ".head #confirm-reason", "Only dates moved.");
+        await Type(page, ".head #confirm-direction", "Board, June");
+        await page.InvokeAsync(() => page.Find("form[aria-label='Confirm the position']").Submit());
+
+        await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".head :is(.stale, .warns)")), Patience);
+    }
+
+    [Fact]
     public async Task What_the_Board_has_voted_down_since_is_marked_wherever_the_position_stands()
     {
         await Resolve(board, GroupPower.Decides, Position.Support);
@@ -366,7 +383,7 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
         Assert.IsType<Outcome.Recorded>(await Hub.ByRule("resolve-position-when-voted", PositionId.Of(Bill), $"resolve-{++sent}", new PositionCommand.Resolve(
             new BodyMotion(group, group.Value, power, new MeetingId("june"), motion, 1, 1), new MotionWords(position, "", directions), standing, TestClock.Now)));
 
-    private static Task Type(IRenderedComponent<BillPositions> page, string field, string value) => page.InvokeAsync(() => page.Find(field).Change(value));
+    private static Task Type(IRenderedComponent<IComponent> page, string field, string value) => page.InvokeAsync(() => page.Find(field).Change(value));
 
     private IRenderedComponent<BillPositions> Open() => Render<BillPositions>(p => p.Add(c => c.Bill, Bill).Add(c => c.Prints, view.Prints));
 
