@@ -56,6 +56,6 @@ public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand
         return new CommitteeEvent.LetterRuleSet(rule, Byline.Of(by.Profile, GroupId.Board));
     }
 
-    private static bool IsAddress(string page) =>
+    internal static bool IsAddress(string page) =>
         Uri.TryCreate(page, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps && address.UserInfo.Length == 0;
 }

@@ -67,6 +67,17 @@ public abstract record HearingCommand : ICommand
     [Kind("hearings.volunteer")]
     public sealed record Volunteer : HearingCommand;
 
+    /// <summary>Staff say which of them will report from it.</summary>
+    [Kind("hearings.name-reporter")]
+    public sealed record NameReporter(MemberId Member) : HearingCommand
+    {
+        public override ImmutableArray<StreamId> Needs => [Member.Stream];
+    }
+
+    /// <summary>Staff give the link to its video stream. An empty one removes it.</summary>
+    [Kind("hearings.set-video")]
+    public sealed record SetVideo(string Address) : HearingCommand;
+
     [Kind("hearings.remove-reporter")]
     public sealed record RemoveReporter(MemberId Member) : HearingCommand;
 

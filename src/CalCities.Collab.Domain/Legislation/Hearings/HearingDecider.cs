@@ -19,6 +19,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
 
     public const int MaxWordsLength = 300;
 
+    public const int MaxLinkLength = 500;
+
     /// <summary>Both houses together have 120 members.</summary>
     public const int MaxVotes = 120;
 
@@ -54,7 +56,9 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
         {
             HearingCommand.Arrange c => HearingScheduleRules.Arrange(state, c.Words, hearing, byline),
             HearingCommand.List c => HearingListRules.ListByStaff(state, c.Bill, hearing, byline, context),
-            HearingCommand.Volunteer => ReporterRules.Volunteer(state, by.Member, byline),
+            HearingCommand.Volunteer => ReporterRules.Add(state, by.Member, byline),
+            HearingCommand.NameReporter c => ReporterRules.Name(state, c.Member, context),
+            HearingCommand.SetVideo c => HearingScheduleRules.SetVideo(state, c.Address, byline),
             HearingCommand.RemoveReporter c => ReporterRules.Remove(state, c.Member, byline),
             HearingCommand.Report c => new RoomReports(state, hearing, by, context).Report(c),
             HearingCommand.MarkVote c => new RoomReports(state, hearing, by, context).MarkVote(c),
@@ -76,5 +80,5 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
     };
 
     private static bool IsPlanning(HearingCommand command) =>
-        command is HearingCommand.Arrange or HearingCommand.List or HearingCommand.Volunteer;
+        command is HearingCommand.Arrange or HearingCommand.List or HearingCommand.Volunteer or HearingCommand.NameReporter;
 }

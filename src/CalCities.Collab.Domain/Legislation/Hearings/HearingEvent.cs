@@ -43,6 +43,11 @@ public abstract record HearingEvent
     [Kind("hearings.record-taken.v1")]
     public sealed record RecordTaken(BillId Bill, string Number, OfficialRecord Record) : HearingEvent;
 
+    /// <summary>The address is empty where the link was removed.</summary>
+    [Kind("hearings.video-set.v1")]
+    public sealed record VideoSet(string Address, Byline By) : HearingEvent;
+
+    /// <summary>By is the reporter, also where a colleague named them.</summary>
     [Kind("hearings.reporter-added.v1")]
     public sealed record ReporterAdded(MemberId Member, Byline By) : HearingEvent;
 

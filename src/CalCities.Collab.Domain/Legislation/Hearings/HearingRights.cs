@@ -16,7 +16,7 @@ public sealed class HearingRights : IRights
 
     public static readonly Right Manage = new("any", ActorKinds.Staff, HearingRefusals.OnlyStaff,
         "hearings.arrange", "hearings.list", "hearings.confirm", "hearings.report-results", "hearings.set-letter-rule",
-        "hearings.volunteer", "hearings.remove-reporter")
+        "hearings.volunteer", "hearings.name-reporter", "hearings.remove-reporter", "hearings.set-video")
     { Never = Apart };
 
     public static readonly Right Report = new("on its day",

@@ -40,6 +40,16 @@ internal static class HearingScheduleRules
         return Decision<HearingEvent>.Accept([.. events]);
     }
 
+    public static Decision<HearingEvent> SetVideo(HearingView state, string typed, Byline by)
+    {
+        var address = PlainText.Line(typed);
+        if (state == HearingView.Nothing)
+            return HearingRefusals.NoSuchHearing;
+        if (address.Length > HearingDecider.MaxLinkLength || (address.Length > 0 && !CommitteeDecider.IsAddress(address)))
+            return HearingRefusals.BadVideo;
+        return address == state.Video ? Decision<HearingEvent>.Accept() : new HearingEvent.VideoSet(address, by);
+    }
+
     private static bool IsTooLong(Arrangement arrangement) =>
         new[] { arrangement.Time, arrangement.Room, arrangement.Note }.Any(text => text.Length > HearingDecider.MaxWordsLength);
 

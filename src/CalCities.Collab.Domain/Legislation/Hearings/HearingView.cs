@@ -14,6 +14,9 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
     /// <summary>The staff who have said that they will report from it.</summary>
     public ImmutableArray<HearingReporter> Reporters { get; init; } = [];
 
+    /// <summary>The link to its video stream; empty until staff give one.</summary>
+    public string Video { get; init; } = "";
+
     /// <summary>The bill on which a member's vote was entered since the last report.</summary>
     public BillId? Calling { get; init; }
 
@@ -92,6 +95,7 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
         HearingEvent.RecordTaken e => (view with { Committee = Or(view.Committee, e.Record.Committee) })
             .Weighed((view.Find(e.Bill) ?? BillHeard.New(e.Bill, e.Number)) with { Record = e.Record }, recorded),
         HearingEvent.VoteMarked e => view.With(e.Mark.On(view.Find(e.Bill)!)) with { Calling = e.Bill, MarkCount = view.MarkCount + 1 },
+        HearingEvent.VideoSet e => view with { Video = e.Address },
         HearingEvent.ReporterAdded e => view with { Reporters = view.Reporters.Add(new(e.Member, e.By)) },
         HearingEvent.ReporterRemoved e => view with { Reporters = view.Reporters.RemoveAll(one => one.Member == e.Member) },
         HearingEvent.LetterReminderSet e => view with { Reminder = new(e.Due, [], view.Reminder is { WasEverSent: true }) },

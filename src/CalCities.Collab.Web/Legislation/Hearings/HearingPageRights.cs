@@ -9,7 +9,7 @@ internal sealed class HearingPageRights : IRights
     [
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
             "page /hearings", "page /hearings/{Id}", "page /hearings/letters", "page /hearings/letters/{Committee}",
-            "page /hearings/{Id}/report", "GET /hearings/week.docx", "GET /hearings/week.pdf"),
+            "page /hearings/{Id}/report", "page /hearings/{Id}/note/{Bill}", "GET /hearings/week.docx", "GET /hearings/week.pdf"),
         new("any", ActorKinds.Staff, HearingRefusals.OnlyStaff, "page /hearings/{Id}/suspense", "page /hearings/reporters"),
         new("any", Relations.Anyone, WebRefusals.NotFound, "GET /hearings/{id}/watch/events"),
     ];

@@ -116,6 +116,34 @@ public sealed class RollByNameTests
         Assert.Empty(Do(taken, Staff, new HearingCommand.RemoveReporter(new("staff"))).State.Reporters);
     }
 
+    [Fact]
+    public void Staff_name_a_colleague_as_the_reporter_and_nobody_else()
+    {
+        var (colleague, mayor) = (By.Person("lobbyist", Duty.Staff).Looking(), Mayor.Looking());
+        var known = Open.Knowing(colleague.Member.Stream, new MemberFact(colleague.Profile))
+            .Knowing(mayor.Member.Stream, new MemberFact(mayor.Profile));
+
+        known.When(new HearingCommand.NameReporter(colleague.Member), Staff)
+            .ThenRecorded(new HearingEvent.ReporterAdded(colleague.Member, Byline.Of(colleague.Profile, Groups.GroupId.Board)))
+            .When(new HearingCommand.NameReporter(colleague.Member), Staff).ThenNothing();
+        known.When(new HearingCommand.NameReporter(mayor.Member), Staff).ThenRefused(HearingRefusals.ReporterNotOnStaff);
+        known.When(new HearingCommand.NameReporter(colleague.Member), Mayor).ThenRefused(HearingRefusals.OnlyStaff);
+    }
+
+    [Fact]
+    public void Staff_give_and_remove_the_link_to_the_stream()
+    {
+        var longest = "https://video.example/".PadRight(HearingDecider.MaxLinkLength, 'a');
+        var linked = Do(Open, Staff, new HearingCommand.SetVideo($" {longest} "));
+
+        Assert.Equal(longest, linked.State.Video);
+        Assert.Equal("", Do(linked, Staff, new HearingCommand.SetVideo("")).State.Video);
+        linked.When(new HearingCommand.SetVideo(longest), Staff).ThenNothing();
+        Open.When(new HearingCommand.SetVideo(longest), Mayor).ThenRefused(HearingRefusals.OnlyStaff);
+        foreach (var bad in new[] { $"{longest}a", "video.example", "http://video.example", "javascript:void(0)" })
+            Open.When(new HearingCommand.SetVideo(bad), Staff).ThenRefused(HearingRefusals.BadVideo);
+    }
+
     private static string Words(FakeHearing hearing) => hearing.State.Find(Trees)!.Outcome!.WithCertainty();
 
     private static HearingCommand.MarkVote Mark(int district, Ballot ballot) => new(Trees, 0, SomeCommittee.KeyOf(district), ballot);

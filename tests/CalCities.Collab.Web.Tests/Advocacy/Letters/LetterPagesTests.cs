@@ -100,8 +100,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
-        await Shows(ofStaff, ".queue li a.btn", "Take one: 1 hearing on league positions has no reporter",
-            "Enter dates: The Legislature’s deadlines for 2027", "Open: The bills of 2027–28");
+        await Shows(ofStaff, ".queue li a.btn", "Enter dates: The Legislature’s deadlines for 2027", "Open: The bills of 2027–28");
         await SignIn(davis);
         foreach (var command in new LetterCommand[]
                  {

@@ -127,6 +127,90 @@ public sealed class HearingResultTests : HearingMailHost
             (await davis.Read(Page)).Says("#now p > b, .of-4"));
     }
 
+    [Theory]
+    [InlineData(Position.Support, "an aye", "with", "Thank", "Thank you for your vote on AB 9001.")]
+    [InlineData(Position.Oppose, "a no", "against", "Write", "I had hoped for a different vote on AB 9001.")]
+    public async Task The_card_offers_a_call_before_the_roll_and_a_note_beside_the_score_after_it(
+        Position position, string vote, string side, string button, string note)
+    {
+        const string Legislator = "Assemblymember for District 4", About = $": {Legislator}, about AB 9001";
+        var bill = await Bill(9001);
+        await Take(bill, position);
+        await Seat(bill);
+        using HttpClient davis = await Host.Browser(await Mayor("Davis", MailChoices.Usual)), desk = await Host.Browser(Staff);
+
+        var page = await davis.Read(Page);
+        Assert.Equal(["On the agenda: AB 9001", $"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call (916) 555-0104{About}"],
+            page.Says("#now h2 > :first-child, #own-votes p > *"));
+        Assert.Equal("tel:+19165550104", page.QuerySelector("#own-votes a")!.GetAttribute("href"));
+        Assert.Empty((await desk.Read(Page)).Says("#own-votes p"));
+
+        await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));
+
+        page = await davis.Read(Page);
+        Assert.Equal(["9 aye, 2 no.", $"Your {Legislator} voted aye on AB 9001, {side} the league.", $"{button}{About}"],
+            page.Says("#now .standing, #own-votes p > *"));
+        var written = await davis.Read(page.QuerySelector("#own-votes a")!.GetAttribute("href")!);
+        Assert.Contains(note, written.QuerySelector("main textarea")!.OuterHtml, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_result_that_staff_have_not_confirmed_has_its_score_but_offers_no_note()
+    {
+        var (bill, mayor) = await OnCall(Position.Oppose);
+        await Do(Staff, Hearing, new HearingCommand.MarkVote(bill, 0, "4", Bills.Ballot.No));
+        var reporter = await Host.Join("reporter", "Committee clerk", null, Duty.Clerk);
+        await Do(reporter, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 2, "")));
+        using var davis = await Host.Browser(mayor);
+
+        Assert.Equal(["2 aye, 2 no.", "Your Assemblymember for District 4 reportedly voted no on AB 9001."],
+            (await davis.Read(Page)).Says("#now .standing, #own-votes p"));
+        Assert.Empty((await davis.Read($"{Page}/note/{bill}")).Says("main textarea"));
+    }
+
+    [Fact]
+    public async Task A_measure_on_the_ballot_offers_no_call_and_no_note()
+    {
+        var bill = await Bill(9001);
+        await Take(bill, Position.Support);
+        await Do(Staff, PositionId.Of(bill), new PositionCommand.PutOnBallot("Proposition 33"));
+        await Seat(bill);
+        using var davis = await Host.Browser(await Mayor("Davis", MailChoices.Usual));
+        Assert.Equal(["Your Assemblymember for District 4 sits on this committee."], (await davis.Read(Page)).Says("#own-votes p"));
+
+        await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));
+
+        Assert.Equal(["Your Assemblymember for District 4 voted aye on AB 9001."], (await davis.Read(Page)).Says("#own-votes p"));
+        Assert.Empty((await davis.Read($"{Page}/note/{bill}")).Says("main textarea"));
+    }
+
+    [Fact]
+    public async Task Staff_name_a_reporter_and_paste_the_streams_link()
+    {
+        const string Link = "https://video.example/room-447", Save = "Save for Mon, Dec 28: Assembly Local Government";
+        var (bill, colleague) = (await Bill(9001), await Host.Join("colleague", "Analyst", null, Duty.Staff));
+        await Take(bill, Position.Support);
+        await Seat(bill);
+        using HttpClient desk = await Host.Browser(Staff), theirs = await Host.Browser(colleague);
+        Assert.Contains("Assembly Local Government has no reporter", (await desk.Read("/")).Body!.TextContent, StringComparison.Ordinal);
+
+        var list = await desk.Press(await desk.Read("/hearings/reporters"), Save, ("member", colleague.Value), ("video", Link));
+
+        Assert.Equal(["Analyst will report."], list.Says("main .chip, main form > span"));
+        Assert.Equal(Link, (await desk.Read(Page)).QuerySelector("#sitting a")!.GetAttribute("href"));
+        Assert.DoesNotContain("no reporter", (await desk.Read("/")).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("You report from Assembly Local", (await theirs.Read("/")).Body!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(8, 11, true)]   // Friday for Monday
+    [InlineData(8, 12, false)]
+    [InlineData(15, 19, true)]  // Friday for the Tuesday after a holiday
+    [InlineData(12, 12, true)]
+    [InlineData(13, 12, false)]
+    public void Staff_are_asked_for_a_reporter_from_the_business_day_before(int today, int hearing, bool isAsked) =>
+        Assert.Equal(isAsked, ReporterToDos.IsSoon(new(2027, 1, hearing), new(2027, 1, today)));
+
     [Fact]
     public async Task A_screen_reader_is_told_what_was_taken_back_and_not_the_report_before_it_again()
     {

@@ -2,7 +2,7 @@ using CalCities.Collab.ToDos;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>For staff: the coming hearings on league positions from which nobody plans to report.</summary>
+/// <summary>For staff, from the business day before: each hearing on league positions that has no reporter, or has them.</summary>
 internal sealed class ReporterToDos(HearingQueries hearings, TimeProvider clock) : IToDoSource
 {
     /// <summary>Committee hearings of the next seven days, each with its bills on which the league has a position.</summary>
@@ -25,16 +25,28 @@ internal sealed class ReporterToDos(HearingQueries hearings, TimeProvider clock)
             yield break;
         var (queries, time) = (hearings, clock);
         var week = await page.List(HearingQueries.TopicOfAll, "to-cover", cancel => ToCover(queries, time, cancel), static (_, all) => all);
-        List<HearingRow> open = [];
-        foreach (var row in (week?.Rows ?? []).Where(row => !row.IsLive(clock.GetUtcNow())))
+        var now = clock.GetUtcNow();
+        foreach (var row in (week?.Rows ?? []).Where(row => IsSoon(row.Hearing.Day, California.Day(now)) && !row.IsLive(now)))
         {
-            if (await page.View(row.Hearing) is { Reporters.IsEmpty: true })
-                open.Add(row);
+            if (await page.View(row.Hearing) is { } view && ToDoFor(viewer.Member, row, view.Reporters) is { } toDo)
+                yield return toDo;
+        }
+    }
+
+    internal static bool IsSoon(DateOnly hearing, DateOnly today) => California.BusinessDaysBefore(hearing, 1) <= today && today <= hearing;
+
+    private static ToDo? ToDoFor(MemberId member, HearingRow row, ImmutableArray<HearingReporter> reporters)
+    {
+        var (id, bills) = (row.Hearing, string.Join(", ", row.Bills.Select(bill => bill.Number)));
+        var details = $"{HearingWords.Day(id.Day)}, {HearingWords.Time(row)} · {bills}";
+        if (reporters.IsEmpty)
+        {
+            var address = $"/hearings/reporters?hearing={id}#at-{id}";
+            return new($"reporters/{id}", $"{row.Committee} has no reporter", details, "Name one", address);
         }
 
-        if (open is not [var first, ..])
-            yield break;
-        var title = $"{Plural.Of(open.Count, "hearing")} on league positions {Plural.Word(open.Count, "has", "have")} no reporter";
-        yield return new($"reporters/{first.Hearing}", title, HearingWords.WithDay(first), "Take one", "/hearings/reporters");
+        return reporters.Any(reporter => reporter.Member == member)
+            ? new($"reporting/{id}", $"You report from {row.Committee}", details, "Open it", $"/hearings/{id}/report")
+            : null;
     }
 }

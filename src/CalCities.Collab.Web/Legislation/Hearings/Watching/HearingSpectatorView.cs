@@ -17,7 +17,7 @@ internal sealed record HearingSpectatorView(HearingId Hearing, HearingBackground
         Own.Get(view, background, _ =>
         {
             var watched = WatchedHearing.Of(view, background, now);
-            return new(id, view, background, watched.IsLive, watched.Featured?.Heard.Bill);
+            return new(id, view, background, watched.IsLive, watched.Featured?.Heard.Bill) { Today = California.Day(now) };
         });
 
     /// <summary>A member's vote changes only "now" and "members", which are small.</summary>
@@ -36,7 +36,8 @@ internal sealed record HearingSpectatorView(HearingId Hearing, HearingBackground
         yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles),
             (nameof(HearingMembersPart.AsksForAye), watched.Featured?.Position?.AsksForAye()));
         yield return Part.Of<HearingNextPart>("next", (id, watched.Next), (nameof(HearingNextPart.Next), watched.Next));
-        yield return Part.Of<HearingLogPart>("log", (id, featured), (nameof(HearingLogPart.Heard), featured));
+        var reported = featured is { Entries.IsEmpty: false } or { IsOfficial: true } ? featured : null;
+        yield return Part.Of<HearingLogPart>("log", (id, reported), (nameof(HearingLogPart.Heard), reported));
         foreach (var rows in watched.Bills.Chunk(RowsInAPart))
         {
             var shows = new Design.Block<BillInFile>(0, [.. rows]);

@@ -7,12 +7,16 @@ using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Hearings;
 
-/// <param name="Call">The address of the call card, where one is offered.</param>
+/// <summary>What an official can do about one legislator and one bill: call, thank or write.</summary>
+/// <param name="Key">Made from ids and the kind of step, so that a button whose meaning changes is replaced.</param>
+/// <param name="About">For screen readers, after the label.</param>
+public sealed record OwnStep(string Key, string Label, string About, string Address);
+
 /// <param name="Announcements">For screen readers, in place of the words: a line for each vote, so that only a new one is spoken.</param>
-public sealed record OwnVoteLine(string Words, string? Call, string? Announcements = null)
+public sealed record OwnVoteLine(string Words, OwnStep? Step, string? Announcements = null)
 {
-    /// <summary>It is about other bills than the one at the top of the page.</summary>
-    public bool IsOfOtherBills { get; init; }
+    /// <summary>It is about other bills than the one at the top of the page, and shown on request.</summary>
+    public bool IsFolded { get; init; }
 }
 
 /// <summary>What a hearing's page says of each city's own legislators. It is worked out once for a city.</summary>
@@ -20,6 +24,9 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
 {
     /// <summary>A suspense file or a floor has hundreds. Bills with a league position come first.</summary>
     private const int MaxBills = 12;
+
+    /// <summary>Steps on other bills stand open until there are so many.</summary>
+    private const int MaxOpenSteps = 3;
 
     private readonly ConcurrentDictionary<(CityId, bool), Part?> parts = [];
 
@@ -29,7 +36,17 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
          from vote in ShownRoll.VotesOn(bill, hearing, background)
          select (bill, vote)).ToLookup(one => one.vote.Legislator, one => (one.bill, one.vote.Ballot));
 
+    /// <summary>In California. Without it, only a live hearing has votes to come.</summary>
+    public DateOnly? Today { get; init; }
+
     public static bool MayCall(Profile profile) => profile.Home is { } city && profile.To(city).HasFlag(ActorKinds.CityOfficial);
+
+    /// <summary>"Your Senator Scott Wiener voted no on AB 1, with the league."</summary>
+    public static string InWords(Legislator person, Ballot ballot, Verdict verdict, string bill)
+    {
+        var side = verdict switch { Verdict.With => ", with the league", Verdict.Against => ", against the league", _ => "" };
+        return $"Your {person.TitledName} {ballot.AsVerb()} on {bill}{side}.";
+    }
 
     /// <summary>Null for someone who has no legislator here.</summary>
     public Part? PartFor(Profile profile) => profile.Home is { } city
@@ -39,32 +56,111 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
     /// <summary>Those of the city's legislators who haven't voted on a bill that is on call, if the league asks for a vote on it.</summary>
     public IEnumerable<Legislator> ToCall(CityId city, BillHeard bill)
     {
-        if (!isLive || OpenRoll.Of(bill) is not { IsOnCall: true })
+        if (!isLive || !IsOnCall(bill))
             return [];
-        if (background.Positions.GetValueOrDefault(bill.Bill)?.AsksForAye() is null)
+        if (PositionOn(bill)?.AsksForAye() is null)
             return [];
         return background.Legislature.Representing(city).Where(person => votes[person.Id].Contains((bill, Ballot.NotVoting)));
     }
 
+    /// <summary>Those of the city's legislators whose vote is settled, and who can be thanked for it or written to.</summary>
+    public IEnumerable<(Legislator Person, Ballot Ballot, Verdict Verdict)> ToWrite(CityId city, BillHeard bill)
+    {
+        if (OpenRoll.Of(bill) is not null || HearingWords.ResultOf(bill)?.IsSettled() is not true)
+            yield break;
+        foreach (var person in background.Legislature.Representing(city))
+        {
+            if (BallotOf(person, bill) is { } ballot && PositionOn(bill)?.Judge(ballot, hearing.Day) is { } verdict)
+                yield return (person, ballot, verdict);
+        }
+    }
+
     private Part? Make(CityId city, bool mayCall)
     {
-        var calls = (from bill in view.Bills where mayCall from person in ToCall(city, bill) select (Bill: bill, Person: person)).ToList();
+        var own = background.Legislature.Representing(city).ToList();
+        var steps = mayCall ? StepsFor(city) : [];
+        var leading = steps.Count(step => step.Bill.Bill == featured || IsOnCall(step.Bill));
         ImmutableArray<OwnVoteLine> lines =
         [
-            .. from call in calls
-               let words = $"{call.Bill.Number} is on call, and your {call.Person.TitledName} hasn’t voted yet."
-               select new OwnVoteLine(words, $"/hearings/{hearing}/call/{call.Bill.Bill}"),
-            .. from person in background.Legislature.Representing(city)
-               let record = Record(CastBy(person).Where(IsOnFeatured))
-               where record is not null || (Sits(person) && !calls.Exists(call => call.Person == person))
+            .. steps.Select((step, place) => step.Line with { IsFolded = place >= Math.Max(leading, MaxOpenSteps) }),
+            .. from person in own
+               let record = Record(WithoutStep(person).Where(IsOnFeatured))
+               where record is not null || (Sits(person) && !steps.Exists(step => step.Person == person))
                select new OwnVoteLine($"Your {person.TitledName} {record ?? "sits on this committee"}.", null, Announcements(person)),
-            .. from person in background.Legislature.Representing(city)
-               let record = Record(CastBy(person).Where(vote => !IsOnFeatured(vote)))
+            .. from person in own
+               let record = Record(WithoutStep(person).Where(vote => !IsOnFeatured(vote)))
                where record is not null
-               select new OwnVoteLine($"Your {person.TitledName} {record}.", null, Announcements(person)) { IsOfOtherBills = true },
+               select new OwnVoteLine($"Your {person.TitledName} {record}.", null, Announcements(person)) { IsFolded = true },
         ];
         return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
+
+        IEnumerable<(BillHeard Bill, Ballot Ballot)> WithoutStep(Legislator person) =>
+            CastBy(person).Where(vote => !steps.Exists(step => step.Person == person && step.Bill.Bill == vote.Bill.Bill));
     }
+
+    /// <summary>The bill at the top of the page comes first, then those on call, then the file's order.</summary>
+    private List<(BillHeard Bill, Legislator Person, OwnVoteLine Line)> StepsFor(CityId city)
+    {
+        var bills = view.Bills.Where(bill => PositionOn(bill) is not null).OrderBy(bill => (bill.Bill != featured, !IsOnCall(bill)));
+        return [.. bills.SelectMany(bill => StepsOn(city, bill), (bill, step) => (bill, step.Person, step.Line)).Take(MaxBills)];
+    }
+
+    private IEnumerable<(Legislator Person, OwnVoteLine Line)> StepsOn(CityId city, BillHeard bill)
+    {
+        foreach (var person in ToCall(city, bill))
+        {
+            var step = StepOf(person, bill, "on-call", "Call the office", $"/hearings/{hearing}/call/{bill.Bill}");
+            yield return (person, new($"{bill.Number} is on call, and your {person.TitledName} hasn’t voted yet.", step));
+        }
+
+        foreach (var person in ToCallAhead(city, bill))
+        {
+            var vote = PositionOn(bill)!.AsksForAye() is true ? "an aye" : "a no";
+            var words = $"Your {person.TitledName} votes on {bill.Number}. Ask for {vote}.";
+            yield return (person, new(words, CallTo(person, bill), Announcements(person)));
+        }
+
+        foreach (var (person, ballot, verdict) in ToWrite(city, bill))
+        {
+            var label = verdict == Verdict.With ? "Thank" : "Write";
+            var step = StepOf(person, bill, $"{verdict}", label, $"/hearings/{hearing}/note/{bill.Bill}#to-{person.Id}");
+            yield return (person, new(InWords(person, ballot, verdict, bill.Number), step, Announcements(person)));
+        }
+    }
+
+    /// <summary>Before the roll, and while it is called by name: those who have yet to vote, if the league asks for a vote.</summary>
+    private IEnumerable<Legislator> ToCallAhead(CityId city, BillHeard bill)
+    {
+        var isToCome = (isLive || hearing.Day >= Today) && bill.Standing == HearingStatus.Set && !bill.IsFinished();
+        if (!isToCome || IsOnCall(bill) || PositionOn(bill)?.AsksForAye() is null)
+            return [];
+        var hasVotes = OpenRoll.Of(bill) is { } roll && roll.Ayes + roll.Noes > 0;
+        return from person in background.Legislature.Representing(city)
+               where hearing.IsFloor ? person.Latest.District.Chamber == District.ChamberOf(hearing.Committee) : Sits(person)
+               where !hasVotes || BallotOf(person, bill) == Ballot.NotVoting
+               select person;
+    }
+
+    /// <summary>Without a number, it leads to what the hub has on the legislator.</summary>
+    private static OwnStep CallTo(Legislator person, BillHeard bill)
+    {
+        string[] phones = [person.Contact.CapitolPhone, person.Contact.DistrictPhone];
+        var phone = phones.FirstOrDefault(one => Contact.Digits(one) is not null);
+        return phone is null
+            ? StepOf(person, bill, "call", "Find their office", LegislatorWords.AddressOf(person))
+            : StepOf(person, bill, "call", $"Call {LegislatorWords.Phone(phone)}", LegislatorWords.Dial(phone)!);
+    }
+
+    private static OwnStep StepOf(Legislator person, BillHeard bill, string kind, string label, string address) =>
+        new($"{kind}-{bill.Bill}-{person.Id}", label, $"{person.TitledName}, about {bill.Number}", address);
+
+    private static bool IsOnCall(BillHeard bill) => OpenRoll.Of(bill) is { IsOnCall: true };
+
+    private WatchedPosition? PositionOn(BillHeard bill) => background.Positions.GetValueOrDefault(bill.Bill);
+
+    /// <summary>Null where the votes aren't known by name, or the legislator isn't in the roll.</summary>
+    private Ballot? BallotOf(Legislator person, BillHeard bill) =>
+        votes[person.Id].Where(vote => vote.Bill.Bill == bill.Bill).Select(vote => (Ballot?)vote.Ballot).FirstOrDefault();
 
     private static string VerbOf(BillHeard bill, Ballot ballot) =>
         (OpenRoll.Of(bill)?.IsConfirmed ?? bill.Outcome!.IsSettled()) ? ballot.AsVerb() : $"reportedly {ballot.AsVerb()}";

@@ -39,6 +39,11 @@ internal static class ShownRoll
         WantsNo = asksForAye == false,
     };
 
+    /// <summary>Null until the bill has a result with a count. The result's words say how many ayes it needed.</summary>
+    public static Score? FinalScoreOf(BillInFile bill) => HearingWords.ResultOf(bill.Heard) is { Ayes: { } ayes, Noes: { } noes }
+        ? new(ayes, noes) { IsOfLegislators = true, WantsNo = bill.Position?.AsksForAye() == false }
+        : null;
+
     /// <summary>"One more aye passes it."; empty where the committee's size isn't known.</summary>
     public static string Prospect(OpenRoll roll, HearingMembers? members)
     {

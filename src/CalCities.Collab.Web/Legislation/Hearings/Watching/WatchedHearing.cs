@@ -21,6 +21,12 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
         PositionDecider.GetFact(View) is PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league
         && league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
 
+    /// <summary>How a vote of that day stands to it. Null unless it asks for a vote, and had been taken by then.</summary>
+    public Verdict? Judge(Ballot ballot, DateOnly day) =>
+        AsksForAye() is not null && View.InForce is { Words.Position: { } position } taken && California.Day(taken.At) <= day
+            ? VotingRecord.Judge(ballot, position)
+            : null;
+
     /// <summary>"The league opposes it."; empty unless it asks for a vote.</summary>
     public string InWords() => AsksForAye() switch
     {
@@ -49,7 +55,12 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
 
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
-    public BillInFile? Featured => UpNow ?? Latest;
+    public BillInFile? Featured => UpNow ?? Latest ?? FirstOfLeague;
+
+    /// <summary>It leads the page before the first report, and where nobody reports from the room.</summary>
+    private BillInFile? FirstOfLeague => Bills
+        .Where(bill => bill is { Heard.Standing: HearingStatus.Set, Position.View.InForce: not null })
+        .MaxBy(bill => bill.Position!.AsksForAye() is not null);
 
     /// <summary>For screen readers: what was taken back, and the latest report. One that is the latest again is no news.</summary>
     public IEnumerable<string> Announcements()
