@@ -105,7 +105,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             // A page that opens a staff form begins with the focus on it, and the review with the focus on its first bill.
             if (isThorough && !page.Contains("do=", StringComparison.Ordinal) && page != "/admin/review?area=hced")
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
-            Assert.Equal((page, page.Split('?')[0] == "/bills/desk"), (page, await HasMudBlazor(visitor)));
+            Assert.Equal((page, page.Split('?')[0] is "/bills/desk" or "/admin/review"), (page, await HasMudBlazor(visitor)));
         }
 
         Assert.True(faults.Count == 0, string.Join('\n', faults));

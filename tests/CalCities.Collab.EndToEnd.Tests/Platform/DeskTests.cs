@@ -12,6 +12,8 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306";
 
+    private static readonly string[] ColumnMenu = ["Unsort", "Filter", "Hide", "Group"];
+
     [Fact]
     public async Task Letters_by_city_are_filtered_sorted_selected_and_exported_and_a_link_out_leaves_MudBlazor_behind()
     {
@@ -86,7 +88,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
             .ToHaveTextAsync(["1 person with a changed name, office, city, duty or council"]);
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Cancel" }).PressAsync("Enter");
         await Expect(Rows(staff)).ToHaveCountAsync(1);
-        await Expect(staff.Page.Locator("select#group")).ToHaveValueAsync("ps");
+        await Expect(staff.Page.GetByRole(AriaRole.Button, new() { Name = "Group: Public Safety" })).ToBeVisibleAsync();
         await staff.Leave();
     }
 
@@ -145,14 +147,45 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await Expect(note).ToHaveValueAsync("Call the author");
         await OnPage.Press(staff, "Close");
 
-        await staff.Page.GetByLabel("Filter by Priority").SelectOptionAsync("Low priority");
-        await staff.Page.GetByLabel("Group by").SelectOptionAsync("Position");
+        await ChooseInMenu(staff, "Priority", "Filter");
+        await Expect(staff.Page.Locator(".column-filter[data-placed] input").First).ToBeFocusedAsync();
+        Assert.Empty(await staff.SeriousBarriers());
+        await staff.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Low priority" }).PressAsync("Space");
+        await Expect(OnPage.Button(staff, "Remove the filter Priority: Low priority")).ToBeVisibleAsync();
+        await staff.Page.Keyboard.PressAsync("Escape");
+        await Expect(MenuOf(staff, "Priority")).ToBeFocusedAsync();
+        await ChooseInMenu(staff, "Position", "Group");
         await Expect(Rows(staff)).ToHaveTextAsync(["Oppose (1)"]);
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Undo" }).PressAsync("Enter");
         await Expect(staff.Page.GetByText("Restored the priority of AB 306.")).ToBeVisibleAsync();
         await Expect(Rows(staff)).ToHaveTextAsync(["Oppose (1)"]);
         await OnPage.Button(staff, "Sort and filter again").PressAsync("Enter");
         await Expect(staff.Page.GetByText("Nothing found. Remove a filter.")).ToBeVisibleAsync();
+        await staff.Leave();
+    }
+
+    [Fact]
+    public async Task The_positions_desk_has_room_for_twelve_bills_and_remembers_its_order()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.Page.SetViewportSizeAsync(1400, 900);
+        await staff.SignIn("staff", "/admin/positions");
+        await Expect(staff.Page.Locator(".mud-table:not([inert] *)")).ToBeVisibleAsync();
+
+        // The small demonstration has fewer bills, so twelve of its tallest row must fit.
+        var bottom = await Rows(staff).EvaluateAllAsync<double>(
+            "rows => rows[0].getBoundingClientRect().top + 12 * Math.max(...rows.map(row => row.offsetHeight))");
+        Assert.InRange(bottom, 12 * 44, 900);
+        await Use(staff, ".sort-direction-icon");
+        await Expect(staff.Page.Locator("th[aria-sort=ascending]")).ToContainTextAsync("Bill");
+        await staff.Page.Keyboard.PressAsync("Enter");
+        await staff.Page.WaitForFunctionAsync("() => JSON.stringify(localStorage).includes('Descending bill')");
+        var bills = await Rows(staff).Locator(".measure a").AllTextContentsAsync();
+
+        await staff.Page.GotoAsync("/admin/positions");
+
+        await Expect(staff.Page.Locator("th[aria-sort=descending]")).ToContainTextAsync("Bill");
+        await Expect(Rows(staff).Locator(".measure a")).ToHaveTextAsync(bills);
         await staff.Leave();
     }
 
@@ -181,6 +214,21 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
     }
 
     private static ILocator Rows(Visitor visitor) => visitor.Page.Locator(".mud-table-body tr:has(td)");
+
+    private static ILocator MenuOf(Visitor visitor, string column) =>
+        visitor.Page.Locator($"th:has(.sortable-column-header:text-is('{column}')) .mud-menu button");
+
+    private static async Task ChooseInMenu(Visitor visitor, string column, string item)
+    {
+        await MenuOf(visitor, column).PressAsync("Enter");
+        foreach (var name in ColumnMenu)
+        {
+            await Expect(visitor.Page.GetByRole(AriaRole.Menuitem, new() { Name = name, Exact = true })).ToBeFocusedAsync();
+            await visitor.Page.Keyboard.PressAsync(name == item ? "Enter" : "ArrowDown");
+            if (name == item)
+                return;
+        }
+    }
 
     private static async Task Filter(Visitor visitor, string words, int left)
     {

@@ -1,10 +1,13 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Desks;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using CalCities.Collab.Search;
+using CalCities.Collab.Spreadsheets;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.PolicyAreas;
@@ -31,7 +34,10 @@ public sealed partial class ReviewPage
     private GroupRow? area;
     private ElementReference root;
     private ReviewPreview? preview;
-    private int shown = PageSize;
+    private MemberId? assignee;
+
+    /// <summary>Null while its files load. The page fetches them itself, so that Undo outlasts a change of area or list.</summary>
+    private bool? hasMudBlazor;
 
     [SupplyParameterFromQuery(Name = "area")] public string? Area { get; set; }
     [SupplyParameterFromQuery(Name = "tab")] public string? Tab { get; set; }
@@ -53,6 +59,33 @@ public sealed partial class ReviewPage
     private ReviewList List => Array.Find(Names, one => one.Key == Tab).List;
 
     private string? Years => sessions?.FirstOrDefault(years => years == Session) ?? sessions?.FirstOrDefault();
+
+    private MemberRow? Assignee => staff.FirstOrDefault(member => member.Member == (assignee ?? Me)) ?? staff.FirstOrDefault();
+
+    private string Empty => (List == ReviewList.ToReview ? "Nothing to review. New bills will come here." : "No bills here.")
+        + " To advise on another bill, find it under Bills.";
+
+    private DeskColumn<ReviewRow>[] Columns => field ??=
+    [
+        new("Bill", row => row.Bill.Id.Number!.ToString())
+        {
+            Bill = row => row.Bill.Id.Number!,
+            SortBy = row => (row.Bill.Id.Number!.Measure, row.Bill.Id.Number.Session, row.Bill.Id.Number.Number),
+            Cell = BillCell,
+            Width = 320,
+        },
+        new("Subject", row => row.Bill.Subject) { IsHidden = true },
+        new("Why it is here", row => row.Why) { IsHidden = true, FilterBy = row => [row.Why] },
+        new("Author", row => row.Bill.Authors) { IsHidden = true, FilterBy = row => [row.Bill.Authors] },
+        new("Status", row => row.Bill.Status) { FilterBy = row => [row.Bill.Status], Width = 140 },
+        new("Hearing", row => row.Bill.NextHearing is { } day ? California.Date(day) : null)
+        {
+            SortBy = row => row.Bill.NextHearing ?? DateOnly.MaxValue,
+            Date = row => SheetCell.OfDay(row.Bill.NextHearing),
+            Width = 112,
+        },
+        new("Lead", LeadOf) { FilterBy = row => [LeadOf(row)], Width = 96 },
+    ];
 
     private string? Obstacle => this switch
     {
@@ -120,23 +153,15 @@ public sealed partial class ReviewPage
         return sorted!.Value.Lists;
     }
 
-    private string Facts(ReviewRow row)
-    {
-        var lead = staff.FirstOrDefault(member => member.Member == Marks!.AssignedTo(row.Bill.Id));
-        string?[] facts =
-        [
-            row.Bill.Authors, row.Bill.Status, row.Bill.NextHearing is { } day ? $"Hearing {California.Date(day)}" : null,
-            lead is null ? null : $"Lead: {lead.DisplayName}",
-        ];
-        return string.Join(" · ", facts.Where(fact => !string.IsNullOrEmpty(fact)));
-    }
+    private string LeadOf(ReviewRow row) =>
+        staff.FirstOrDefault(member => member.Member == Marks?.AssignedTo(row.Bill.Id))?.DisplayName ?? "";
 
+    /// <summary>Without the table's filter, which was for another list.</summary>
     private string Address(GroupId of, ReviewList list) =>
-        Navigation.GetUriWithQueryParameters(new Dictionary<string, object?>(StringComparer.Ordinal)
+        QueryHelpers.AddQueryString("/admin/review", new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["area"] = of.Value,
             ["tab"] = list == ReviewList.ToReview ? null : Array.Find(Names, one => one.List == list).Key,
+            ["session"] = Session,
         });
-
-    private void ShowMore() => shown += PageSize;
 }

@@ -34,6 +34,10 @@ export function review(root, owner) {
     const boxOf = row => /** @type {HTMLInputElement} */ (row.querySelector('input'));
     const selected = () => rows().filter(row => boxOf(row).checked);
     const list = () => all('[data-area]')[0];
+    /** @param {EventTarget | null} element */
+    const rowOf = element => element instanceof Element ? element.closest('tr')?.querySelector('[data-bill]') : null;
+    /** @param {EventTarget | null} element */
+    const isInList = element => !!rowOf(element) || element === list();
 
     /**
      * @param {HTMLElement | undefined} row
@@ -60,15 +64,15 @@ export function review(root, owner) {
 
     /** @param {string} action */
     async function press(action) {
-        const chosen = selected(), [lead] = all('[data-lead]'), [unsent] = all('[data-unsent]');
+        const chosen = selected(), [unsent] = all('[data-unsent]');
         const targets = action === 'Undo' ? [] : chosen.length || !current ? chosen : [current];
         const shown = targets.map(({ dataset }) => ({ bill: dataset.bill, verdict: dataset.verdict, rewrite: dataset.rewrite }));
         if (action !== 'Undo' && !targets.length) return;
         for (const row of targets) boxOf(row).checked = false;
         const next = rows().slice(place).find(row => !targets.includes(row));
-        go(next ?? current, list()?.contains(document.activeElement) ?? false);
+        go(next ?? current, isInList(document.activeElement));
         try {
-            const assignee = lead instanceof HTMLSelectElement ? lead.value : '';
+            const assignee = list()?.dataset.lead ?? '';
             const area = list()?.dataset.area ?? '';
             do wanted = await owner.invokeMethodAsync('Press', action, area, shown.splice(0, mostAtOnce), assignee);
             while (shown.length);
@@ -89,11 +93,12 @@ export function review(root, owner) {
         if (isNew) place = 0;
         if (back) wanted = '';
         const kept = current?.isConnected ? current : now[Math.min(place, now.length - 1)];
-        go(back ?? kept, isLost || (!!back && (list()?.contains(active) ?? false)));
+        go(back ?? kept, isLost || (!!back && isInList(active)));
     }
 
     root.addEventListener('keydown', event => {
-        if (event.target instanceof HTMLSelectElement || event.ctrlKey || event.metaKey || event.altKey) return;
+        const hasOwnKeys = event.target instanceof Element && event.target.closest('[type=search], .mud-menu');
+        if (hasOwnKeys || event.ctrlKey || event.metaKey || event.altKey) return;
         const key = event.key.toLowerCase(), move = moves[key], action = actions[key];
         if (move) go(rows()[place + move] ?? current, true);
         else if (key === 'x' && current) boxOf(current).checked = !boxOf(current).checked;
@@ -105,7 +110,7 @@ export function review(root, owner) {
 
     root.addEventListener('click', event => {
         if (!(event.target instanceof HTMLElement)) return;
-        const action = event.target.dataset.action, row = event.target.closest('[data-bill]');
+        const action = event.target.dataset.action, row = rowOf(event.target);
         // The second click of a double click would hit the next bill, which nobody has looked at.
         if (action && event.detail < 2) press(action);
         else if (row instanceof HTMLElement) go(row, !event.target.closest('a'));
@@ -120,8 +125,8 @@ export function review(root, owner) {
     }, { signal });
 
     document.addEventListener('focusin', event => {
-        const row = event.target instanceof Element ? event.target.closest('[data-bill]') : null;
-        hadFocus = event.target instanceof Element && (event.target.matches('h1') || (list()?.contains(event.target) ?? false));
+        const row = rowOf(event.target);
+        hadFocus = event.target instanceof Element && (event.target.matches('h1') || isInList(event.target));
         if (row instanceof HTMLElement && root.contains(row)) go(row, false);
     }, { signal });
 

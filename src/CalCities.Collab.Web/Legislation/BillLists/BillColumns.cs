@@ -4,7 +4,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Spreadsheets;
-using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.BillLists;
 
@@ -15,6 +14,12 @@ internal sealed record TrackedBill(BillId Id, BillRow? Known, BillOutlook Outloo
     public string? Owner { get; init; }
     public bool IsFollowed { get; init; }
 
+    /// <summary>Read only where the league or the city has a position.</summary>
+    public ImmutableArray<BillPrint> Prints { get; init; } = [];
+
+    /// <summary>What the city has recorded or written, if it still holds.</summary>
+    public CityPosition? Stated { get; init; }
+
     public BillOutline Outline => new(Id, Known?.Subject ?? "", Known?.Authors ?? "");
 
     /// <summary>The latest session first, then as the Legislature numbers them.</summary>
@@ -22,7 +27,7 @@ internal sealed record TrackedBill(BillId Id, BillRow? Known, BillOutlook Outloo
         (-int.Parse(Number.Years, CultureInfo.InvariantCulture), Number.Measure, Number.Session, Number.Number);
 }
 
-/// <summary>The columns of the table of bills, by the keys that the page's address names them with.</summary>
+/// <summary>The columns of the table of bills.</summary>
 internal static class BillColumns
 {
     /// <summary>Two or three lines of a cell.</summary>
@@ -33,43 +38,68 @@ internal static class BillColumns
         Link = row => $"/bills/{row.Id}",
         Bill = row => row.Number,
         SortBy = row => row.Order,
+        Width = 82,
     };
 
-    private static readonly ImmutableArray<(string Key, DeskColumn<TrackedBill> Column)> OfBills =
+    private static readonly DeskColumn<TrackedBill> Ours = new("Our position", row => ListedPositions.Ours(row.Stated, row.Entry?.Position))
+    {
+        Key = "position",
+        CanGroup = true,
+        Wraps = true,
+        Width = 132,
+    };
+
+    private static readonly ImmutableArray<DeskColumn<TrackedBill>> OfBills =
     [
-        ("session", new("Session", row => row.Number.SessionName())),
-        ("subject", new("Subject", row => row.Known?.Subject) { Wraps = true }),
-        ("authors", new("Authors", row => row.Known?.Authors)),
-        ("status", new("Status", Status) { Wraps = true }),
-        ("hearing", OutlookColumns.Hearing<TrackedBill>(row => row.Outlook)),
-        ("letter", OutlookColumns.Letters<TrackedBill>(row => row.Outlook)),
-        ("league", new("League’s position", LeaguePosition)),
-        ("change", new("Last change", row => row.Known?.LastDate is { } day ? California.Date(day) : null)
+        Bill,
+        new("Session", row => row.Number.SessionName()) { CanGroup = true },
+        new("Subject", row => row.Known?.Subject) { Wraps = true, Width = 226 },
+        new("Authors", row => row.Known?.Authors) { CanGroup = true },
+        new("Status", Status) { Wraps = true, FilterBy = row => [row.Outlook.Status.Words] },
+        OutlookColumns.Hearing<TrackedBill>(row => row.Outlook) with { Key = "hearing", Width = 116 },
+        OutlookColumns.Letters<TrackedBill>(row => row.Outlook) with { Key = "letter", Width = 140 },
+        new("League’s position", row => ListedPositions.Leagues(row.League, row.Prints))
         {
+            Key = "league",
+            CanGroup = true,
+            Wraps = true,
+            Width = 210,
+        },
+        new("Last change", row => row.Known?.LastDate is { } day ? California.Date(day) : null)
+        {
+            Key = "change",
+            Width = 112,
             SortBy = row => row.Known?.LastDate ?? DateOnly.MinValue,
             Date = row => SheetCell.OfDay(row.Known?.LastDate),
-        }),
-        ("action", new("Last action", row => row.Known?.LastAction) { Wraps = true, Excerpt = row => Start(row.Known?.LastAction ?? "") }),
+        },
+        new("Last action", row => row.Known?.LastAction)
+        {
+            Key = "action",
+            Wraps = true,
+            Excerpt = row => Start(row.Known?.LastAction ?? ""),
+        },
+        Ours,
     ];
 
-    private static readonly ImmutableArray<(string Key, DeskColumn<TrackedBill> Column)> OfLists =
+    private static readonly ImmutableArray<DeskColumn<TrackedBill>> OfEntries =
     [
-        ("position", new("Our position", row => row.Entry?.Position is { } position ? MotionText.Of(position) : null)),
-        ("tags", new("Tags", row => ListTags.Write(row.Entry?.Tags ?? []))),
-        ("owner", new("Owner", row => row.Owner)),
-        ("note", new("Note", row => row.Entry?.Note) { Wraps = true, Excerpt = row => Start(row.Entry?.Note ?? ""), IsPrivate = true }),
-        ("following", new("Following", row => row.IsFollowed ? "Yes" : "No")),
+        new("Tags", row => ListTags.Write(row.Entry?.Tags ?? [])) { FilterBy = row => row.Entry?.Tags ?? [], Width = 104 },
+        new("Owner", row => row.Owner) { CanGroup = true },
+        new("Note", row => row.Entry?.Note)
+        {
+            Wraps = true,
+            Excerpt = row => Start(row.Entry?.Note ?? ""),
+            IsPrivate = true,
+            Width = 176,
+        },
+        new("Following", row => row.IsFollowed ? "Yes" : "No") { CanGroup = true },
     ];
 
-    public static ImmutableArray<(string Key, DeskColumn<TrackedBill> Column)> Offered(bool isList) =>
-        isList ? OfBills.AddRange(OfLists) : OfBills;
+    public static ImmutableArray<DeskColumn<TrackedBill>> OfView { get; } =
+        Showing(OfBills, "bill", "subject", "status", "hearing", "letter", "league", "change");
 
-    /// <summary>The keys in an address ("subject.status"), or else what fits a desktop's screen.</summary>
-    public static ImmutableArray<string> Chosen(string? keys, bool isList) =>
-        [.. (keys ?? (isList ? "subject.status.hearing.position.tags.note" : "subject.status.hearing.letter.league.change")).Split('.')];
-
-    public static ImmutableArray<DeskColumn<TrackedBill>> Of(ImmutableArray<string> chosen, bool isList) =>
-        [Bill, .. Offered(isList).Select(one => one.Column with { IsHidden = !chosen.Contains(one.Key, StringComparer.Ordinal) })];
+    public static ImmutableArray<DeskColumn<TrackedBill>> OfList { get; } =
+        Showing(OfBills.AddRange(OfEntries), "bill", "subject", "status", "hearing", "position", "tags", "note");
 
     /// <summary>A long text's first words.</summary>
     public static string Start(string text)
@@ -84,11 +114,7 @@ internal static class BillColumns
         ? $"{known.Whereabouts}. Last step: {Start(known.LastAction)}"
         : row.Outlook.Status.Words;
 
-    private static string? LeaguePosition(TrackedBill row)
-    {
-        if (row.League is not { InForce: { Words.Position: { } position } word } view)
-            return null;
-        var isStale = view.Staleness is { IsSettled: false } found && found.Of == word.Said;
-        return MotionText.Of(position) + (isStale ? " (amended since)" : "");
-    }
+    /// <summary>What fits a desktop's screen is shown, and the rest is hidden.</summary>
+    private static ImmutableArray<DeskColumn<TrackedBill>> Showing(ImmutableArray<DeskColumn<TrackedBill>> all, params string[] keys) =>
+        [.. all.Select(column => column with { IsHidden = !keys.Contains(column.Key, StringComparer.Ordinal) })];
 }

@@ -1,6 +1,8 @@
 using System.Globalization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Changes;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
@@ -21,10 +23,8 @@ public sealed partial class BillTable
     private readonly Dictionary<BillId, EntryDraft> drafts = [];
     private DeskGrid<TrackedBill>? grid;
     private ElementReference undoButton;
-    private string? columns;
     private EntryDraft? editing;
     private BillId[]? changing, copying;
-    private object? choosing;
     private Func<Task>? undo;
     private bool isUndoNew, showsEarlier;
 
@@ -33,8 +33,6 @@ public sealed partial class BillTable
 
     /// <summary>All lists that the member has.</summary>
     [Parameter, EditorRequired] public required ImmutableArray<BillListRow> Lists { get; set; }
-
-    [Parameter] public string? StartColumns { get; set; }
 
     /// <summary>The bill and the note's revision that were being edited before a reload: "202520260AB831.2".</summary>
     [Parameter] public string? StartEdit { get; set; }
@@ -45,9 +43,13 @@ public sealed partial class BillTable
 
     private bool IsCounted => list?.View?.Head is { } head && BillListRights.IsCounted(Viewer.Profile, head.Sharing);
 
-    private EventCallback<TrackedBill> OnEdit => List is null ? default : EventCallback.Factory.Create<TrackedBill>(this, Edit);
+    private CityId? City => ListedPositions.CityOf(list?.View?.Head?.Sharing ?? Sharing.Private, Viewer.Profile);
 
-    protected override void OnInitialized() => columns = StartColumns;
+    private ImmutableArray<BillId> Listed => [.. (list?.View?.Entries ?? []).Select(entry => entry.Bill)];
+
+    private ImmutableArray<BillId> LookedUp => List is null ? Tracked() : Listed;
+
+    private EventCallback<TrackedBill> OnEdit => List is null ? default : EventCallback.Factory.Create<TrackedBill>(this, Edit);
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
@@ -82,12 +84,9 @@ public sealed partial class BillTable
         editing = editing == draft ? null : editing;
     }
 
-    private void Show(string key, bool isShown)
-    {
-        var others = BillColumns.Chosen(columns, List is not null).Remove(key, StringComparer.Ordinal);
-        // An empty field would be dropped from the address, and mean the usual columns.
-        columns = string.Join('.', (isShown ? others.Add(key) : others).DefaultIfEmpty("bill"));
-    }
+    /// <summary>The report takes the rows that the export would.</summary>
+    private string ReportAddress(IReadOnlyList<TrackedBill> covered, int all) =>
+        $"{ReportRequest.Path}?{ReportRequest.FieldsOf(View, covered.Count == all ? null : ChosenBills.Of(covered.Select(row => row.Id)))}";
 
     private Task<Outcome> Send(BillListId to, CommandId id, BillListCommand command) => Execute(to, id, command);
 
@@ -149,13 +148,16 @@ public sealed partial class BillTable
     private IndexWatch<ImmutableDictionary<BillId, BillRow>>? known;
     private IndexWatch<ILookup<BillId, HearingRow>>? hearings;
     private Watch<LegislativeCalendar>? calendar;
+    private IndexWatch<ImmutableDictionary<BillId, CityPosition>>? stated;
     private FoundBills? matching;
+    private Dictionary<BillId, Watch<BillView>> texts = [];
     private Dictionary<BillId, Watch<PositionView>> positions = [];
     private ImmutableDictionary<MemberId, MemberRow> owners = ImmutableDictionary<MemberId, MemberRow>.Empty;
     private ImmutableArray<(MemberId Member, string Name)> people = [];
     private string? followedFor, latestSession;
 
     [Inject] private BillQueries Bills { get; set; } = null!;
+    [Inject] private CityPositionQueries CityPositions { get; set; } = null!;
     [Inject] private HearingQueries Hearings { get; set; } = null!;
     [Inject] private MemberQueries Members { get; set; } = null!;
     [Inject] private GroupQueries Groups { get; set; } = null!;
@@ -166,11 +168,14 @@ public sealed partial class BillTable
         list = List is { } id ? await Watch(id) : null;
         calendar = await Watch(CalendarId.Legislature);
         if (List is null && !IsFollowing)
-            matching ??= await View.FindAll(Bills, Me, Gone);
+            matching ??= await View.FindAll(Bills, Me, [], Gone);
+        stated = City is { } city ? await WatchPositionsOf(city) : null;
         if (followedFor is null && list?.View is { } first)
             ResumeEdit(first);
-        var (bills, view) = (Tracked(), list?.View);
+        var (bills, view) = (LookedUp, list?.View);
         followedFor = WhatIsShown();
+        if (List is not null && !View.IsWholeList)
+            matching = await View.FindAll(Bills, Me, bills, Gone);
 
         // Before the rows, whose forms name an owner.
         if (view?.Head is { } head)
@@ -186,21 +191,34 @@ public sealed partial class BillTable
         Dictionary<BillId, Watch<PositionView>> watched = [];
         foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(bills))
             watched[bill] = await Watch(PositionId.Of(bill));
-        positions = watched;
+        Dictionary<BillId, Watch<BillView>> read = [];
+        foreach (var bill in watched.Keys.Union(StatedOn().Intersect(bills)))
+            read[bill] = await Watch(bill);
+        (positions, texts) = (watched, read);
         latestSession = (await Bills.Sessions(Gone)).FirstOrDefault();
     }
+
+    private Task<IndexWatch<ImmutableDictionary<BillId, CityPosition>>> WatchPositionsOf(CityId city)
+    {
+        var queries = CityPositions;
+        return WatchIndex(CityPositionQueries.TopicOf(city), "positions", cancel => queries.Of(city, cancel),
+            (viewer, all) => viewer.Profile.To(city).HasFlag(ActorKinds.CityOfficial) ? all : all.Clear());
+    }
+
+    private IEnumerable<BillId> StatedOn() => stated?.Result?.Keys ?? [];
 
     private static IEnumerable<MemberId> OwnersIn(BillListView? view) =>
         (view?.Entries ?? []).Select(entry => entry.Owner).OfType<MemberId>().Distinct();
 
     /// <summary>Changes when other bills or people have to be looked up.</summary>
     private string WhatIsShown() =>
-        $"{list?.View?.Head?.Sharing.Key} {string.Join(' ', Tracked())} {string.Join(' ', OwnersIn(list?.View))}";
+        $"{list?.View?.Head?.Sharing.Key} {string.Join(' ', LookedUp)} {string.Join(' ', OwnersIn(list?.View))} "
+        + $"{City} {string.Join(' ', StatedOn())}";
 
     private ImmutableArray<BillId> Tracked()
     {
         if (List is not null)
-            return [.. (list?.View?.Entries ?? []).Select(entry => entry.Bill)];
+            return View.IsWholeList ? Listed : [.. Listed.Intersect((matching?.Rows ?? []).Select(row => row.Id))];
         if (!IsFollowing)
             return matching is { Total: <= BillsView.MaxBills } ? [.. matching.Rows.Select(row => row.Id)] : [];
         var subjects = (following?.View?.Followed.Subjects ?? []).Select(followed => new SubjectId(followed));
@@ -241,8 +259,11 @@ public sealed partial class BillTable
         {
             var (entry, row) = (entries.GetValueOrDefault(id), bills.GetValueOrDefault(id));
             var outlook = BillOutlook.Of(row?.Progress ?? BillProgress.Unknown, hearings?.Result?[id] ?? [], dates, now);
+            var prints = texts.GetValueOrDefault(id)?.View?.Prints ?? [];
             return new(id, row, outlook, positions.GetValueOrDefault(id)?.View, entry)
             {
+                Prints = prints,
+                Stated = stated?.Result?.GetValueOrDefault(id) is { } said && said.HoldsOn(prints) ? said : null,
                 Owner = entry?.Owner is { } owner ? owners.GetValueOrDefault(owner)?.DisplayName : null,
                 IsFollowed = IsFollowed(id),
             };

@@ -80,7 +80,7 @@ public sealed partial class BillsPage : LiveComponent
     {
         if (View.List is not null && list?.View is not { Head.IsDeleted: false })
             return BillListRefusals.NoSuchList.Sentence;
-        if (View.List is { } id && View.Unsorted == BillsView.Of(id))
+        if (View.IsWholeList)
             return "This list has no bills yet. Press “Add or edit bills”.";
         if (View.Unsorted == BillsView.Following)
             return "You follow no bills yet. Open a bill and press “Follow”. To add many at once, press “More”, then “New list”.";

@@ -40,7 +40,10 @@ public sealed record BillsView
     public string TableAddress => this == Following ? "/bills/desk" : $"/bills/desk?{AsField}";
 
     /// <summary>For the addresses of its table and its report, which have fields of their own.</summary>
-    public string AsField => List is { } list ? $"list={Uri.EscapeDataString(list.Value)}" : $"view={Uri.EscapeDataString($"?{Query}")}";
+    public string AsField => IsWholeList ? $"list={Uri.EscapeDataString(this["list"])}" : $"view={Uri.EscapeDataString($"?{Query}")}";
+
+    /// <summary>A list that no search or filter narrows.</summary>
+    public bool IsWholeList => List is { } list && Unsorted == Of(list);
 
     public BillListId? List => this["list"] is [_, ..] id ? new BillListId(id) : null;
 
@@ -90,9 +93,10 @@ public sealed record BillsView
     public Task<FoundBills> Find(BillQueries queries, BillSearch search, CancellationToken cancel) =>
         List is null && this["session"] == "" ? queries.FindInCurrentSession(search, cancel) : queries.Find(search, cancel);
 
-    /// <summary>The first <see cref="MaxBills"/> of a view that is no list.</summary>
-    public Task<FoundBills> FindAll(BillQueries queries, MemberId me, CancellationToken cancel) =>
-        Find(queries, Search(me, []) with { Page = 1, PageSize = MaxBills }, cancel);
+    /// <summary>Its first <see cref="MaxBills"/> bills.</summary>
+    /// <param name="listed">The bills of its list, if it has one.</param>
+    public Task<FoundBills> FindAll(BillQueries queries, MemberId me, ImmutableArray<BillId> listed, CancellationToken cancel) =>
+        Find(queries, Search(me, listed) with { Page = 1, PageSize = MaxBills }, cancel);
 
     public static string TooMany(int total) => FormattableString.Invariant(
         $"This view has {total:N0} bills, and a table or report takes up to {MaxBills:N0}. Search or filter to narrow it.");

@@ -13,20 +13,45 @@ namespace CalCities.Collab.Changes;
 internal static class CouncilReport
 {
     public const string NoSuchList = "This list does not exist or is not shared with you. Choose one of your lists under Bills.";
+    public const string NoneMatch = "No bill matches your search or filter. Go back and remove it, or choose a list.";
 
-    /// <summary>The bills to report on, or why there can be no report. Any other view counts as a private list.</summary>
-    public static async Task<(BillListView? List, string? Problem)> BillsOf(BillsView? view, Viewer? viewer, HttpContext http)
+    /// <summary>The bills to report on, or why there can be no report. A part of a list says so in its name.</summary>
+    public static async Task<(BillListView? List, string? Problem)> BillsOf(ReportRequest asked, Viewer? viewer, HttpContext http)
+    {
+        if (asked.View is not { } view || viewer is null)
+            return (null, NoSuchList);
+        var (whole, problem) = await ListOf(view, viewer, http);
+        if (whole is null)
+            return (null, problem);
+        var entries = whole.Entries;
+        if (view is { List: not null, IsWholeList: false })
+        {
+            var queries = http.RequestServices.GetRequiredService<BillQueries>();
+            var found = await view.FindAll(queries, viewer.Member, [.. entries.Select(entry => entry.Bill)], http.RequestAborted);
+            entries = [.. entries.IntersectBy(found.Rows.Select(row => row.Id), entry => entry.Bill)];
+        }
+
+        if (asked.Only is { } only)
+            entries = [.. entries.IntersectBy(only.Ids(), entry => entry.Bill)];
+        if (entries.Length == whole.Entries.Length)
+            return (whole, null);
+        if (entries.IsEmpty)
+            return (null, NoneMatch);
+        var name = FormattableString.Invariant($"{whole.Head!.Name} ({entries.Length:N0} of {whole.Entries.Length:N0} bills)");
+        return (whole with { Head = whole.Head with { Name = name }, Entries = entries }, null);
+    }
+
+    /// <summary>A view without a list counts as a private one.</summary>
+    private static async Task<(BillListView? List, string? Problem)> ListOf(BillsView view, Viewer viewer, HttpContext http)
     {
         var (services, cancel) = (http.RequestServices, http.RequestAborted);
-        if (view is null || viewer is null)
-            return (null, NoSuchList);
         if (view.List is { } id)
         {
             var list = (await services.GetRequiredService<LiveTopics>().Read(id, viewer, cancel)).View;
             return list is { Head.IsDeleted: false } ? (list, null) : (null, NoSuchList);
         }
 
-        var found = await view.FindAll(services.GetRequiredService<BillQueries>(), viewer.Member, cancel);
+        var found = await view.FindAll(services.GetRequiredService<BillQueries>(), viewer.Member, [], cancel);
         if (found.Total > BillsView.MaxBills)
             return (null, BillsView.TooMany(found.Total));
         var head = new BillListHead(default, view.Title, viewer.Member, Sharing.Private, IsDeleted: false);
@@ -37,10 +62,7 @@ internal static class CouncilReport
     {
         var (services, cancel, profile) = (http.RequestServices, http.RequestAborted, viewer.Profile);
         var (desk, files) = (services.GetRequiredService<PrintDesk>(), services.GetRequiredService<FileStore>());
-        // An official's private list is for their own council too. A group's list is no city's.
-        var city = list.Head!.Sharing.Group is null && profile.Home is { } home && profile.To(home).HasFlag(ActorKinds.CityOfficial)
-            ? profile.Home
-            : null;
+        var city = ListedPositions.CityOf(list.Head!.Sharing, profile);
         var stated = city is null ? [] : await services.GetRequiredService<CityPositionQueries>().Of(city.Value, cancel);
         var topics = services.GetRequiredService<LiveTopics>();
         var calendar = (await topics.Read(CalendarId.Legislature, viewer, cancel)).View ?? LegislativeCalendar.Empty;

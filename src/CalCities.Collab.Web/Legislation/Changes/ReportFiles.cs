@@ -20,7 +20,7 @@ internal static class ReportFiles
                 var today = California.Day(clock.GetUtcNow());
                 var asked = ReportRequest.Of(http.Request.Query, today);
                 var viewer = await http.Viewer();
-                var (list, problem) = await CouncilReport.BillsOf(asked.View, viewer, http);
+                var (list, problem) = await CouncilReport.BillsOf(asked, viewer, http);
                 if (list is null || viewer is null)
                     return Results.Text(problem, statusCode: StatusCodes.Status404NotFound);
                 if (asked.Wrong is { } wrong)

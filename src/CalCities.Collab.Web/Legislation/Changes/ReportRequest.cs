@@ -12,6 +12,9 @@ internal sealed record ReportRequest(BillsView? View, DateOnly From, DateOnly To
     /// <summary>Most councils hear a legislative report once a month.</summary>
     private const int DefaultDays = 30;
 
+    /// <summary>The view's bills that its table was narrowed to; null for all.</summary>
+    public ChosenBills? Only { get; init; }
+
     /// <summary>Why no report can be made for it; null if one can.</summary>
     public string? Wrong { get; private init; }
 
@@ -27,6 +30,7 @@ internal sealed record ReportRequest(BillsView? View, DateOnly From, DateOnly To
         };
         return new(view, from ?? LastDays(DefaultDays, today), to ?? today, query["notes"] == "on")
         {
+            Only = query.TryGetValue("bills", out var bills) ? new(bills.ToString()) : null,
             Wrong = from is null || to is null ? "Enter both days as dates, such as 2026-03-31."
                 : from > to ? "The period ends before it begins. Choose a first day on or before the last day."
                 : from > today ? "The period has not begun. Choose a first day no later than today."
@@ -42,7 +46,11 @@ internal sealed record ReportRequest(BillsView? View, DateOnly From, DateOnly To
 
     /// <summary>The page's address, or with an ending such as ".pdf" a file's.</summary>
     public string Address(string ending = "") =>
-        $"{Path}{ending}?{View?.AsField}&from={Iso(From)}&to={Iso(To)}{(HasNotes ? "&notes=on" : "")}";
+        $"{Path}{ending}?{FieldsOf(View, Only)}&from={Iso(From)}&to={Iso(To)}{(HasNotes ? "&notes=on" : "")}";
+
+    /// <summary>The fields of an address that say which bills are reported on.</summary>
+    public static string FieldsOf(BillsView? view, ChosenBills? only) =>
+        $"{view?.AsField}{(only is null ? "" : $"&bills={Uri.EscapeDataString(only.Text)}")}";
 
     /// <summary>The same report for the periods that people ask for most.</summary>
     public IEnumerable<(string Name, ReportRequest Request)> Usual(DateOnly today)

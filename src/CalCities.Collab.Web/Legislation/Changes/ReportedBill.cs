@@ -1,7 +1,6 @@
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Changes;
 
@@ -19,25 +18,9 @@ internal sealed record ReportedBill(
 
     public bool HasTwoPositions => CityPosition.Differ(Entry.Position, Stated?.Position);
 
-    /// <summary>What has the council's authority goes before the list, and a contradiction is never hidden.</summary>
-    public string Ours => (Stated, Entry.Position) switch
-    {
-        ({ } stated, { } listed) when HasTwoPositions => $"{MotionText.Of(stated.Position)} (our list says {MotionText.Of(listed)})",
-        ({ } stated, _) => MotionText.Of(stated.Position),
-        (_, { } listed) => MotionText.Of(listed),
-        _ => "Not set",
-    };
+    public string Ours => ListedPositions.Ours(Stated, Entry.Position) ?? "Not set";
 
-    public string Leagues
-    {
-        get
-        {
-            if (Watched.League is not { InForce.Words.Position: { } position } league)
-                return Watched.League?.Suspended is null ? "None taken" : "Being reconsidered";
-            var since = league.IsDeclined ? "The Board has since voted No" : PositionWords.Since(league.FreshnessOn(Bill.Prints));
-            return since is null ? MotionText.Of(position) : $"{MotionText.Of(position)} ({char.ToLowerInvariant(since[0])}{since[1..]})";
-        }
-    }
+    public string Leagues => ListedPositions.Leagues(Watched.League, Bill.Prints) ?? "None taken";
 
     public string Status => Outlook.Status.Words is "" ? "Not known" : Outlook.Status.Words;
 

@@ -7,6 +7,15 @@ namespace CalCities.Collab.Desks;
 /// <summary>A column of a desk's table. Its text is what is shown, searched and exported.</summary>
 public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
 {
+    /// <summary>What an empty cell is filtered and grouped by.</summary>
+    internal const string Blank = "None";
+
+    /// <summary>Its name in the page's address.</summary>
+    public string Key { get; init; } = TypedName.Key(Title);
+
+    /// <summary>In pixels at the usual text size. If the first column has one, the table's rows keep to two lines.</summary>
+    public int? Width { get; init; }
+
     /// <summary>Where the text's own order is not the right one: dates, numbers.</summary>
     public Func<T, object> SortBy { get; init; } = row => SearchText.Of(Text(row));
 
@@ -24,13 +33,13 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
     /// <summary>Drawn in place of its text: a chip, or a control that edits the cell.</summary>
     public RenderFragment<T>? Cell { get; init; }
 
-    /// <summary>Gives it a filter under its heading, which offers these values of each row.</summary>
+    /// <summary>Gives its menu a filter, which offers these values of each row.</summary>
     public Func<T, IEnumerable<string>>? FilterBy { get; init; }
 
-    /// <summary>The rows can be grouped by its text.</summary>
+    /// <summary>Its menu can group and filter the rows by its text.</summary>
     public bool CanGroup { get; init; }
 
-    /// <summary>It is still searched and exported.</summary>
+    /// <summary>Hidden until it is chosen under Columns. It is still searched and exported.</summary>
     public bool IsHidden { get; init; }
 
     /// <summary>It holds notes that aren't meant to be passed on, so it is exported only when that is asked for.</summary>
@@ -42,7 +51,14 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
     /// <summary>What its text says beside the date, which is exported in a column of its own.</summary>
     public (string Title, Func<T, string?> Text)? BesideDate { get; init; }
 
+    internal bool CanFilter => FilterBy is not null || CanGroup;
+
+    internal string? WidthStyle => Width is { } width ? FormattableString.Invariant($"--width: {width}") : null;
+
     internal IEnumerable<SheetCell> ExportedTitles => BesideDate is { } more ? [Title, more.Title] : [Title];
+
+    internal IEnumerable<string> ValuesOf(T row) =>
+        (FilterBy?.Invoke(row) ?? [Text(row) ?? ""]).Where(value => value != "").DefaultIfEmpty(Blank);
 
     internal IEnumerable<SheetCell> Exported(T row)
     {

@@ -29,7 +29,7 @@ public sealed partial class DeskGrid<T>
     }
 
     private static RowPlace TruePlaceOf(DeskColumn<T> column, T row) =>
-        new(column.SortBy(row), column.Text(row) is { Length: > 0 } text ? text : Blank);
+        new(column.SortBy(row), column.Text(row) is { Length: > 0 } text ? text : DeskColumn<T>.Blank);
 
     private RowPlace PlaceOf(DeskColumn<T> column, T row) =>
         kept.GetValueOrDefault(KeyOf(row))?.GetValueOrDefault(column.Title) ?? TruePlaceOf(column, row);

@@ -16,13 +16,35 @@ export async function save(name, stream) {
  */
 export function remember(fields) {
     const address = new URL(location.href);
+    for (const [name] of fields) address.searchParams.delete(name);
     for (const [name, value] of fields) {
-        address.searchParams.delete(name);
         if (value) address.searchParams.append(name, value);
     }
     try {
         history.replaceState(history.state, '', address);
     } catch {
         // Safari refuses after a hundred changes in a short time; the next change writes all fields again.
+    }
+}
+
+/**
+ * Keeps a desk's order for the next visit.
+ * @param {string} key
+ * @param {string} value
+ */
+export function store(key, value) {
+    try {
+        localStorage.setItem(key, value);
+    } catch {
+        // A browser that blocks storage forgets the order.
+    }
+}
+
+/** @param {string} key */
+export function recall(key) {
+    try {
+        return localStorage.getItem(key);
+    } catch {
+        return null;
     }
 }

@@ -75,6 +75,18 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
         await imported.InvokeVoidAsync(function, arguments);
     });
 
+    /// <summary>Like <see cref="CallModule"/>, for a function that answers. Null if the call was lost.</summary>
+    protected async Task<TAnswer?> AskModule<TAnswer>(string file, string function, params object?[] arguments) where TAnswer : class
+    {
+        TAnswer? answer = null;
+        await UnlessGone(async () =>
+        {
+            await using var imported = await Runtime.InvokeAsync<IJSObjectReference>("import", StartTimeout, file);
+            answer = await imported.InvokeAsync<TAnswer?>(function, StartTimeout, arguments);
+        });
+        return answer;
+    }
+
     private static async Task<bool> UnlessGone(Func<Task> call)
     {
         try

@@ -146,7 +146,7 @@ public sealed class BillsToAddTests
         const string Note = "=Ask about SB 79,\n\n\"soon\" at La Cañada";
         var entry = ListEntry.Of(new("202320240SB5")) with { Tags = ["a", "b"], Note = Note, Position = Position.SupportIfAmended };
         var unknown = new BillOutlook(BillProgress.Unknown.Status, null, 0, 0);
-        var (row, columns) = (new TrackedBill(entry.Bill, null, unknown, null, entry), BillColumns.Of([], isList: true));
+        var (row, columns) = (new TrackedBill(entry.Bill, null, unknown, null, entry), BillColumns.OfList);
         SheetCell[][] cells = [[.. columns.SelectMany(one => one.ExportedTitles)], [.. columns.SelectMany(one => one.Exported(row))]];
         var csv = Spreadsheet.Csv(cells.Select(line => line.Select(cell => cell.Text)), new(isDemonstration));
 

@@ -6,6 +6,7 @@ using CalCities.Collab.BillLists;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Front;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Letters;
@@ -95,6 +96,23 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
         await Refused(colleague, $"?list={list}&from=9999-12-31&to=9999-12-31", HttpStatusCode.BadRequest, "has not begun");
         await By(analyst, list, new BillListCommand.Delete());
         await Refused(colleague, $"?list={list}", HttpStatusCode.NotFound, CouncilReport.NoSuchList);
+    }
+
+    [Fact]
+    public async Task A_report_keeps_to_the_search_of_a_list_and_to_the_rows_of_its_table()
+    {
+        var (analyst, list) = await ListOf("Ojai", Numbered(41), Numbered(42), Numbered(43));
+        using var browser = await Host.Browser(analyst);
+        var chosen = ChosenBills.Of([Numbered(43).Number.Id, Numbered(41).Number.Id, Numbered(1).Number.Id]);
+
+        var searched = await Lines(browser, $"?{BillsView.Of(list).With("q", "AB 42").AsField}{April}");
+        var narrowed = await browser.Read($"{ReportRequest.Path}?{ReportRequest.FieldsOf(BillsView.Of(list), chosen)}");
+
+        Assert.StartsWith("Ours (1 of 3 bills), Apr 1", searched[0], StringComparison.Ordinal);
+        Assert.Equal(["AB 42"], searched.Where(line => line.StartsWith("AB ", StringComparison.Ordinal)));
+        Assert.Equal(["AB 41", "AB 43"], narrowed.Says(".report tbody tr > :first-child"));
+        Assert.Equal(chosen.Text, narrowed.QuerySelector("#period [name=bills]")!.GetAttribute("value"));
+        await Refused(browser, $"?list={list}&bills=", HttpStatusCode.NotFound, CouncilReport.NoneMatch);
     }
 
     /// <summary>A title sums up the bill's sections, so it is a second witness of what was read from their leads.</summary>

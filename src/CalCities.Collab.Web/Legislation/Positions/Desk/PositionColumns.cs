@@ -19,6 +19,15 @@ internal sealed class PositionRow(LeagueBill bill)
 
     public string Note => Now.Review.NoteOn(Now.Id);
 
+    public string StatusAndAuthor =>
+        string.Join(" · ", new[] { Now.Outlook.Status.Words, Now.Bill.AuthorNames }.Where(part => part != ""));
+
+    /// <summary>"Staff, Mar 3, 2026, imported".</summary>
+    public string Origin => InForce is { } word
+        ? (word.By?.Name ?? "Staff") + (word.KnownDay() is { } day ? $", {California.Date(day)}" : "")
+            + (word.Import is null ? "" : ", imported")
+        : "";
+
     public StaffNoteDraft? Draft { get; set; }
 
     public IEnumerable<string> Areas => Now.Areas.Select(area => AreaNames.Short(area.Name));
@@ -46,12 +55,18 @@ internal static class PositionColumns
         new(Bill, row => row.Now.Number.ToString())
         {
             Bill = row => row.Now.Number,
+            Width = 286,
             SortBy = row => (row.Now.Number.Measure, row.Now.Number.Session, row.Now.Number.Number),
         },
         new("Session", row => row.Now.Number.SessionName()) { IsHidden = true },
         new("Subject", row => row.Now.Bill.Subject) { IsHidden = true },
         new("Author", row => row.Now.Bill.AuthorNames) { IsHidden = true, CanGroup = true },
-        new(Position, row => row.Position) { CanGroup = true, FilterBy = row => [row.Position, row.Review is null ? "" : "Needs review"] },
+        new(Position, row => row.Position)
+        {
+            CanGroup = true,
+            FilterBy = row => [row.Position, row.Review is null ? "" : "Needs review"],
+            Width = 202,
+        },
         new("Condition", row => row.InForce?.Words.Condition) { IsHidden = true },
         new("Taken by", row => row.InForce is { } word ? word.By?.Name ?? "Staff" : "") { IsHidden = true, CanGroup = true },
         new("Date taken", row => row.InForce?.KnownDay() is { } day ? California.Date(day) : "")
@@ -65,14 +80,14 @@ internal static class PositionColumns
         new(Priority, row => row.Priority)
         {
             CanGroup = true,
-            FilterBy = row => [row.Priority],
+            Width = 102,
             SortBy = row => (int?)row.Now.Said.Tier ?? int.MaxValue,
         },
-        new(Lead, row => row.Now.Lead?.DisplayName) { CanGroup = true, FilterBy = row => [row.Now.Lead?.DisplayName ?? ""] },
-        new(Areas, row => string.Join("; ", row.Areas)) { CanGroup = true, FilterBy = row => row.Areas },
+        new(Lead, row => row.Now.Lead?.DisplayName) { CanGroup = true, Width = 86 },
+        new(Areas, row => string.Join("; ", row.Areas)) { CanGroup = true, FilterBy = row => row.Areas, Width = 116 },
         new("Status", row => row.Now.Outlook.Status.Words) { IsHidden = true, CanGroup = true },
-        OutlookColumns.Hearing<PositionRow>(row => row.Now.Outlook),
-        OutlookColumns.Letters<PositionRow>(row => row.Now.Outlook),
-        new(Note, row => row.Note) { IsPrivate = true },
+        OutlookColumns.Hearing<PositionRow>(row => row.Now.Outlook) with { Width = 108 },
+        OutlookColumns.Letters<PositionRow>(row => row.Now.Outlook) with { IsHidden = true },
+        new(Note, row => row.Note) { IsPrivate = true, Width = 88 },
     ];
 }

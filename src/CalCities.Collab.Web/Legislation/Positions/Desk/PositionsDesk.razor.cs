@@ -1,3 +1,4 @@
+using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Groups;
@@ -42,6 +43,14 @@ public sealed partial class PositionsDesk
 
     private static string NameOf(IReadOnlyList<PositionRow> some) =>
         some is [var only] ? only.Now.Number.ToString() : Plural.Of(some.Count, "bill");
+
+    private static string SessionName(string years) => new BillNumber(years, 0, "AB", 1).SessionName();
+
+    private Task ShowSession(string years)
+    {
+        session = years == sessions[0] ? "" : years;
+        return ReadSession();
+    }
 
     private async Task ReadSession()
     {
