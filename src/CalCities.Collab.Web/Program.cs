@@ -33,6 +33,7 @@ internal sealed partial class Program
         builder.AddLegislation();
         builder.AddDebate();
         builder.AddGovernance();
+        builder.AddAdvocacy();
         builder.AddOutreach();
         builder.AddApp();
         exchange?.Invoke(builder.Services);

@@ -1,11 +1,17 @@
+using CalCities.Collab.Alerts;
 using CalCities.Collab.Counts;
+using CalCities.Collab.Inbox;
 using CalCities.Collab.Letters;
+using CalCities.Collab.Mail;
 
 namespace CalCities.Collab;
 
-/// <summary>Letters, calls to action and vote counts. It needs no services of its own.</summary>
+/// <summary>Letters, calls to action and vote counts.</summary>
 internal static class AdvocacyArea
 {
+    public static void AddAdvocacy(this WebApplicationBuilder builder) =>
+        builder.Services.AddSingleton<INoticeEmails, AlertEmails>().AddSingleton<IMailWriter, AlertTestMailWriter>();
+
     public static void MapAdvocacy(this WebApplication app)
     {
         app.MapLetters();

@@ -35,8 +35,8 @@ public sealed class LayersTests
     /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>
     private static readonly string[] Readers =
     [
-        "BillMoveIndex", "BillOutlook", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecentResults",
-        "RecordedVote", "Venue", "VoteCount", "VotingRecord",
+        "BillMoveIndex", "BillOutlook", "CityAction", "CityActionIndex", "CityActionList", "CityEffort", "CityRequest", "CountRow",
+        "LetterWay", "PublicBill", "PublicBillIndex", "RecentResults", "RecordedVote", "Venue", "VoteCount", "VotingRecord",
     ];
 
     /// <summary>They record nothing, and all slices must count, cite, search and check sessions alike.</summary>

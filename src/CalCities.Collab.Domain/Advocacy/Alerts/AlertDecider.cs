@@ -9,8 +9,8 @@ namespace CalCities.Collab.Alerts;
 /// <summary>The rules of action alerts: nobody is asked to act but for a position that is in force and holds on the text as it stands.</summary>
 public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 {
-    /// <summary>What one reads on a phone.</summary>
-    public const int MaxAskLength = 600;
+    /// <summary>A few short paragraphs with their links.</summary>
+    public const int MaxAskLength = 2_000;
 
     /// <summary>Mail programs cut off longer subjects.</summary>
     public const int MaxSubjectLength = 120;
@@ -20,8 +20,6 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 
     /// <summary>A bill in its last week sees three.</summary>
     public const int MaxAlerts = 50;
-
-    private static readonly TimeSpan Furthest = TimeSpan.FromDays(366);
 
     public static AlertView Initial => AlertView.Nothing;
 
@@ -36,24 +34,16 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             case (AlertCommand.NoteVote c, _):
                 return CallRules.NoteVote(state, c.RollCall, context);
             case (AlertCommand.Review c, _):
-                return Decision<AlertEvent>.Accept(
-                [
-                    .. from alert in state.Open
-                       let why = c.HasEnded ? AlertEnd.MeasureEnded : WhyEnded(alert, context.GetFact<BillFact>(bill.Stream), league)
-                       where why is not null
-                       select new AlertEvent.Ended(alert.Id, why.Value, null),
-                ]);
+                return AlertEndRules.Review(state, c, context);
 
             case (AlertCommand.ReportCall c, var caller):
                 return CallRules.Report(state, c, caller);
             case (AlertCommand.TakeBackCall c, var caller):
                 return CallRules.TakeBack(state, c, caller);
-            case (AlertCommand.Answer c, Actor.Person by) when state.Find(c.Alert) is { } alert && AlertRights.Answer.Allows(AlertRights.To(by.Profile, by.Member, [alert])):
-                return !Enum.IsDefined(c.Done) || alert.End is not null ? AlertRefusals.NotOpen
-                    : alert.AnswerOf(by.Member) == c.Done ? Decision<AlertEvent>.Accept()
-                    : new AlertEvent.Answered(c.Alert, c.Done, Byline.Of(by.Profile, GroupId.Board));
-            case (AlertCommand.Answer, _):
-                return AlertRefusals.NotAsked;
+            case (AlertCommand.Answer c, var asked):
+                return Answer(state, c.Alert, c.Done, asked);
+            case (AlertCommand.TakeBackAnswer c, var asked):
+                return Answer(state, c.Alert, done: null, asked);
 
             case (_, var actor) when actor is not Actor.Person || AlertRights.Call.Validate(Relations.Of(actor)) is not null:
                 return AlertRefusals.OnlyStaff;
@@ -62,7 +52,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             case (AlertCommand.Reword c, Actor.Person by):
                 return CallRules.Reword(state, c, by);
             case (AlertCommand.SetDeadline c, Actor.Person by):
-                return SetDeadline(state, c, by, context.Time);
+                return SetDeadline(state, c, by, context);
             case (AlertCommand.Call c, Actor.Person by):
                 return Call(state, c, by, context, context.GetFact<BillFact>(bill.Stream), league);
             default:
@@ -84,13 +74,15 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     {
         if (Validate(bill, league) is { } obstacle)
             return obstacle;
-        var (ask, subject) = (PlainText.Line(c.Ask), PlainText.Line(c.Subject));
+        var (ask, subject) = (PlainText.Lines(c.Ask).Trim(), PlainText.Line(c.Subject));
         if (PlainText.IsBlank(ask) || ask.Length > MaxAskLength)
             return AlertRefusals.BadAsk;
         if (subject.Length > MaxSubjectLength)
             return AlertRefusals.SubjectTooLong;
-        if (c.Due <= context.Time || c.Due - context.Time > Furthest)
-            return AlertRefusals.BadDue;
+        if (AlertEndRules.ValidateDue(c.Due, c.Hearing, context) is { } late)
+            return late;
+        if (c.Letter is { } letter && (c.Script is not null || !IsName(letter.Body) || !IsName(letter.To)))
+            return AlertRefusals.BadLetter;
         if (!NamesPeople(c))
             return AlertRefusals.Nobody;
         if (state.Alerts.Length >= MaxAlerts)
@@ -104,38 +96,51 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
         {
             Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null,
             Subject = PlainText.IsBlank(subject) ? null : subject,
+            Letter = c.Letter,
+            Hearing = c.Hearing is { IsReal: true } ? c.Hearing : null,
+            Stage = bill.Stage,
         };
     }
+
+    /// <summary>A null answer takes theirs back.</summary>
+    private static Decision<AlertEvent> Answer(AlertView state, int id, AlertAnswer? done, Actor actor)
+    {
+        if (actor is not Actor.Person by || state.Find(id) is not { } alert
+            || !AlertRights.Answer.Allows(AlertRights.To(by.Profile, by.Member, [alert])))
+            return AlertRefusals.NotAsked;
+        var byline = Byline.Of(by.Profile, GroupId.Board);
+        if (done is null && alert.AnswerOf(by.Member) is null)
+            return Decision<AlertEvent>.Accept();
+        // A wrong answer is in the city's record, so it can still be taken back after the end.
+        if (done is not { } answer)
+            return new AlertEvent.AnswerTakenBack(id, byline) { Home = by.Profile.HomeId };
+        if (!Enum.IsDefined(answer) || alert.End is not null)
+            return AlertRefusals.NotOpen;
+        if (alert.AnswerOf(by.Member) == answer)
+            return Decision<AlertEvent>.Accept();
+        return new AlertEvent.Answered(id, answer, byline) { Home = by.Profile.HomeId };
+    }
+
+    private static bool IsName(string? text) => text is not null && PlainText.Fits(text, CallRules.MaxNameLength);
 
     private static bool NamesPeople(AlertCommand.Call c) => !c.Members.IsDefaultOrEmpty && !c.To.IsDefaultOrEmpty
         && c.Members.Length <= MaxMembers && c.Members.DistinctBy(member => member.Member).Count() == c.Members.Length;
 
-    private static Decision<AlertEvent> SetDeadline(AlertView state, AlertCommand.SetDeadline c, Actor.Person by, DateTimeOffset now)
+    private static Decision<AlertEvent> SetDeadline(AlertView state, AlertCommand.SetDeadline c, Actor.Person by, DecisionContext context)
     {
         if (state.Find(c.Alert) is not { End: null } alert)
             return AlertRefusals.NotOpen;
         if (c.Due == alert.Due)
             return Decision<AlertEvent>.Accept();
-        if (c.Due <= now || c.Due - now > Furthest)
-            return AlertRefusals.BadDue;
+        if (AlertEndRules.ValidateDue(c.Due, c.Hearing, context) is { } refusal)
+            return refusal;
         return new AlertEvent.DeadlineSet(c.Alert, c.Due, Byline.Of(by.Profile, GroupId.Board));
-    }
-
-    private static AlertEnd? WhyEnded(Alert alert, BillFact? bill, PositionFact? league)
-    {
-        if (bill?.Successor is not null)
-            return AlertEnd.Renumbered;
-        if (league?.OnBallot.Length > 0)
-            return AlertEnd.OnBallot;
-        if (league is null or { IsDeclined: true } || !league.AsksAs(alert.Words))
-            return AlertEnd.PositionChanged;
-        return PositionFact.IsReplacedSince(alert.At, bill?.Prints ?? []) ? AlertEnd.Replaced : null;
     }
 
     /// <summary>A second press can arrive after the first is recorded. Later, the same alert is meant as a reminder.</summary>
     private static bool IsDoublePress(Alert earlier, AlertCommand.Call c, DateTimeOffset now) =>
-        now - earlier.At < TimeSpan.FromMinutes(1) && (earlier.Ask, earlier.Due) == (PlainText.Line(c.Ask), c.Due)
-        && (earlier.Subject ?? "") == PlainText.Line(c.Subject)
+        now - earlier.At < TimeSpan.FromMinutes(1) && (earlier.Ask, earlier.Due) == (PlainText.Lines(c.Ask).Trim(), c.Due)
+        && (earlier.Subject ?? "", earlier.Letter) == (PlainText.Line(c.Subject), c.Letter)
         && earlier.Script == (c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null)
         && earlier.Members.Select(asked => asked.Member).SequenceEqual(c.Members.Select(asked => asked.Member))
         && c.Members.All(asked => earlier.TargetsOf(asked.Member).SequenceEqual(asked.Calls ?? []));

@@ -1,4 +1,8 @@
+using System.Diagnostics;
 using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Voting;
 
@@ -8,6 +12,25 @@ namespace CalCities.Collab.Alerts;
 public abstract record AlertEvent
 {
     private AlertEvent() { }
+
+    /// <summary>Which of the measure's alerts it happened to.</summary>
+    public int AlertNumber() => this switch
+    {
+        Called e => e.Alert,
+        Reworded e => e.Alert,
+        DeadlineSet e => e.Alert,
+        CallReported e => e.Alert,
+        CallTakenBack e => e.Alert,
+        Voted e => e.Alert,
+        Answered e => e.Alert,
+        AnswerTakenBack e => e.Alert,
+        Ended e => e.Alert,
+        Reopened e => e.Alert,
+        _ => throw new UnreachableException($"No alert of {GetType().Name}."),
+    };
+
+    /// <summary>Whether its actor says what they did, or takes that back.</summary>
+    public bool IsAnswer() => this is Answered or AnswerTakenBack or CallReported or CallTakenBack;
 
     /// <summary>Number as it reads ("AB 831"); Words: the position in force that it speaks for; To and Members: who is asked, as chosen and one by one.</summary>
     [Kind("alerts.called.v1")]
@@ -20,18 +43,38 @@ public abstract record AlertEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Subject { get; init; }
 
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public RequestedLetter? Letter { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public HearingId? Hearing { get; init; }
+
+        /// <summary>Where the bill was then.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public BillStage? Stage { get; init; }
+
         public string InWords => Collab.Alerts.Alert.InWords(Due, Ask);
     }
 
     [Kind("alerts.reworded.v1")]
-    public sealed record Reworded(int Alert, string Ask, string Points, Byline By) : AlertEvent;
+    public sealed record Reworded(int Alert, string Ask, string Points, Byline By) : AlertEvent
+    {
+        /// <summary>Null where it stays as it was, and empty where it is removed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Subject { get; init; }
+    }
 
     [Kind("alerts.deadline-set.v1")]
     public sealed record DeadlineSet(int Alert, DateTimeOffset Due, Byline By) : AlertEvent;
 
     /// <summary>It also answers the alert with Called.</summary>
     [Kind("alerts.call-reported.v1")]
-    public sealed record CallReported(int Alert, LegislatorId Legislator, Heard Heard, string Note, Byline By) : AlertEvent, ISigned;
+    public sealed record CallReported(int Alert, LegislatorId Legislator, Heard Heard, string Note, Byline By) : AlertEvent, ISigned
+    {
+        /// <summary>The id of their city, where its name doesn't tell it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public CityId? Home { get; init; }
+    }
 
     /// <param name="IsUnanswered">That call was the member's only answer to the alert.</param>
     [Kind("alerts.call-taken-back.v1")]
@@ -42,11 +85,33 @@ public abstract record AlertEvent
     public sealed record Voted(int Alert, CallResult Result, ImmutableArray<LegislatorId> Changed) : AlertEvent;
 
     [Kind("alerts.answered.v1")]
-    public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent, ISigned;
+    public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent, ISigned
+    {
+        /// <inheritdoc cref="CallReported.Home"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public CityId? Home { get; init; }
+    }
+
+    [Kind("alerts.answer-taken-back.v1")]
+    public sealed record AnswerTakenBack(int Alert, Byline By) : AlertEvent, ISigned
+    {
+        /// <inheritdoc cref="CallReported.Home"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public CityId? Home { get; init; }
+    }
 
     /// <summary>By: null where the hub's own rule ended it.</summary>
     [Kind("alerts.ended.v1")]
-    public sealed record Ended(int Alert, AlertEnd Why, Byline? By) : AlertEvent;
+    public sealed record Ended(int Alert, AlertEnd Why, Byline? By) : AlertEvent
+    {
+        /// <summary>The hearing whose result ended it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public HearingId? Hearing { get; init; }
+    }
+
+    /// <summary>The result that had ended it was taken back.</summary>
+    [Kind("alerts.reopened.v1")]
+    public sealed record Reopened(int Alert) : AlertEvent;
 }
 
 /// <summary>Why nobody is asked any more.</summary>
@@ -65,4 +130,8 @@ public enum AlertEnd
     Voted = 5,
     /// <summary>The measure goes on under another number.</summary>
     Renumbered = 6,
+    /// <summary>A hearing's result settled what it was about.</summary>
+    Decided = 7,
+    /// <summary>The bill left that committee or floor, or stopped.</summary>
+    MovedOn = 8,
 }

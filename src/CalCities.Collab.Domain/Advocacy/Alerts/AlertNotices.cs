@@ -14,46 +14,84 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 
     public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 3;
+    public static int Version => 4;
 
     public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
-        var (bill, subject) = (new BillId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
+        var subject = SubjectId.Of(recorded.Stream);
         return recorded.Event switch
         {
-            AlertEvent.Called e => Call(bill, subject, e),
-            AlertEvent.Reworded e => [new Revise(subject, KeyOf(e.Alert), Alert.InWords(view.Find(e.Alert)!.Due, e.Ask))],
-            AlertEvent.DeadlineSet e => NotifyDeadline(bill, subject, view.Number, view.Find(e.Alert)!),
-            AlertEvent.Answered e when recorded.Actor.Member is { } member => [new Done(subject, KeyOf(e.Alert), member)],
-            AlertEvent.CallReported e when recorded.Actor.Member is { } member => [new Done(subject, KeyOf(e.Alert), member)],
-            AlertEvent.Voted e => NotifyCallers(bill, subject, view, e),
-            AlertEvent.Ended e => [new Retract(subject, KeyOf(e.Alert)), new Leave(Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert)))],
+            AlertEvent.Called e => Call(subject, view.Number, view.Find(e.Alert)!),
+            AlertEvent.Reworded e => [Reword(subject, view.Number, view.Find(e.Alert)!, e)],
+            AlertEvent.DeadlineSet e => NotifyDeadline(subject, view.Number, view.Find(e.Alert)!),
+            AlertEvent.Answered e when recorded.Actor.Member is { } member => Answer(subject, view.Find(e.Alert)!, member),
+            AlertEvent.AnswerTakenBack e when recorded.Actor.Member is { } member => [new Leave(SendersOf(view.Find(e.Alert)!, member))],
+            AlertEvent.CallReported e when recorded.Actor.Member is { } member => Answer(subject, view.Find(e.Alert)!, member),
+            AlertEvent.Voted e => NotifyCallers(new(recorded.Stream.Key), subject, view, e),
+            AlertEvent.Ended e when view.Find(e.Alert) is { } alert => [new Retract(subject, KeyOf(alert)), new Leave(AskedBy(alert))],
+            AlertEvent.Reopened e when view.Find(e.Alert) is { } alert => [new Restore(subject, DeadlineKeyOf(alert)), JoinAsked(alert)],
             _ => [],
         };
     }
 
-    public static string UsualSubject(string number) => $"The league asks you to act on {number} and report back.";
-
-    private static NoticeAction[] Call(BillId bill, SubjectId subject, AlertEvent.Called e)
+    public static string UsualSubject(string number, RequestKind kind) => kind switch
     {
-        var asked = Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert));
-        var notice = new Notice(Called, subject, e.Number, e.Subject ?? UsualSubject(e.Number), $"/alerts/{bill}")
-        { Excerpt = e.InWords, Key = KeyOf(e.Alert), Due = e.Due };
-        var join = new Join(asked, Audience.Of(e.Members.Select(one => one.Member)));
-        if (e.Script is null)
-            return [join, new Notify(asked, notice)];
-        var tells = e.Members.GroupBy(one => NamesOf(one.Calls!.Value), one => one.Member, StringComparer.Ordinal).Select(callers =>
-            new Notify(Audience.Of(callers), notice with { Sentence = $"The league asks you to call {callers.Key} about {e.Number}." }));
-        return [join, .. tells];
+        RequestKind.Letter => $"The league asks your city for a letter on {number}.",
+        RequestKind.Call => $"The league asks you to call your legislators about {number}.",
+        _ => $"The league asks you to act on {number} and report back.",
+    };
+
+    /// <summary>The alert that a notice of the type <see cref="Called"/> tells of.</summary>
+    public static Alert? AlertOf(Notice notice, AlertView view) =>
+        view.Alerts.FirstOrDefault(alert => notice.Key.StartsWith($"{KeyOf(alert)}/", StringComparison.Ordinal));
+
+    private static Notice NoticeOf(SubjectId subject, string number, Alert alert) =>
+        new(Called, subject, number, alert.Subject ?? UsualSubject(number, alert.Request.Kind), $"/alerts/{alert.Request.Bill}")
+        {
+            Excerpt = Notice.Shorten(PlainText.Line(Alert.InWords(alert.Due, alert.Ask))),
+            Key = DeadlineKeyOf(alert),
+            Due = alert.Due,
+        };
+
+    private static NoticeAction[] Call(SubjectId subject, string number, Alert alert)
+    {
+        var notice = NoticeOf(subject, number, alert);
+        if (alert.Script is null || alert.Subject is not null)
+            return [JoinAsked(alert), new Notify(AskedBy(alert), notice)];
+        var tells = alert.Members.GroupBy(one => NamesOf(one.Calls!.Value), one => one.Member, StringComparer.Ordinal).Select(callers =>
+            new Notify(Audience.Of(callers), notice with { Sentence = $"The league asks you to call {callers.Key} about {number}." }));
+        return [JoinAsked(alert), .. tells];
     }
 
-    private static NoticeAction[] NotifyDeadline(BillId bill, SubjectId subject, string number, Alert alert)
+    private static Revise Reword(SubjectId subject, string number, Alert alert, AlertEvent.Reworded e)
     {
-        var sentence = $"The deadline of the league’s request on {number} has changed.";
-        var notice = new Notice(Called, subject, number, sentence, $"/alerts/{bill}")
-        { Excerpt = Alert.InWords(alert.Due, alert.Ask), Key = KeyOf(alert.Id), Due = alert.Due };
-        return [new Retract(subject, notice.Key), new Notify(Audiences.AskedToActOn(bill).Below(notice.Key), notice)];
+        var notice = NoticeOf(subject, number, alert);
+        return new(subject, KeyOf(alert), notice.Excerpt) { Sentence = e.Subject is null ? null : notice.Sentence };
     }
+
+    private static NoticeAction[] NotifyDeadline(SubjectId subject, string number, Alert alert)
+    {
+        var notice = NoticeOf(subject, number, alert) with { Sentence = $"The deadline of the league’s request on {number} has changed." };
+        return [new Retract(subject, KeyOf(alert)), new Notify(AskedBy(alert), notice)];
+    }
+
+    /// <summary>A letter is the whole city's answer.</summary>
+    private static NoticeAction[] Answer(SubjectId subject, Alert alert, MemberId member)
+    {
+        NoticeAction[] own = [new Done(subject, KeyOf(alert), member), new Leave(SendersOf(alert, member))];
+        if (alert.Answers[member.Value] is not { Done: AlertAnswer.LetterSent, City: { } city })
+            return own;
+        var officials = Audiences.OfficialsOf(city);
+        var ended = LetterRequests.End(alert.Request.Bill, alert.Request.Body, officials);
+        return [.. own, new Join(SendersOf(alert, member), officials.Link()), .. ended];
+    }
+
+    private static Join JoinAsked(Alert alert) => new(AskedBy(alert), Audience.Of(alert.Members.Select(one => one.Member)));
+
+    private static Audience.Named AskedBy(Alert alert) => Audiences.AskedToActOn(alert.Request.Bill).Below(Number(alert.Id));
+
+    private static Audience.Named SendersOf(Alert alert, MemberId member) =>
+        Audiences.SendersOn(alert.Request.Bill).Below($"{alert.Request.Body ?? "any"}/alert-{Number(alert.Id)}/{member}");
 
     private static string NamesOf(ImmutableArray<CallTarget> targets) => targets switch
     {
@@ -69,7 +107,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         var excerpt = string.Create(CultureInfo.InvariantCulture, $"{outcome} {e.Result.Ayes} to {e.Result.Noes}. Thank you for calling.");
         foreach (var (item, legislator) in e.Changed.Index())
         {
-            var key = $"vote/{KeyOf(e.Alert)}/{legislator}";
+            var key = $"vote/{Number(e.Alert)}/{legislator}";
             var callers = alert.Reports.Where(report => report.Legislator == legislator).Select(report => report.Member).ToList();
             if (callers.Count == 0 || e.Result.VoteOf(legislator) is not { } ballot)
             {
@@ -85,5 +123,12 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         }
     }
 
-    private static string KeyOf(int alert) => alert.ToString(CultureInfo.InvariantCulture);
+    private static string KeyOf(Alert alert) =>
+        $"{(alert.Request.Kind == RequestKind.Call ? "call" : LetterRequests.KeyOf(alert.Request.Body))}/{Number(alert.Id)}";
+
+    /// <summary>Each deadline has a notice of its own, and only the latest comes back when the alert opens again.</summary>
+    private static string DeadlineKeyOf(Alert alert) =>
+        string.Create(CultureInfo.InvariantCulture, $"{KeyOf(alert)}/{alert.Due.ToUnixTimeSeconds()}");
+
+    private static string Number(int alert) => alert.ToString(CultureInfo.InvariantCulture);
 }

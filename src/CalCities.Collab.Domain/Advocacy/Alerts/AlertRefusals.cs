@@ -20,12 +20,17 @@ public static class AlertRefusals
     public static readonly Refusal SubjectTooLong =
         new("SubjectTooLong", $"Shorten the subject to {AlertDecider.MaxSubjectLength} characters.");
     public static readonly Refusal BadDue = new("BadDue", "Choose a deadline within the next year.");
+    public static readonly Refusal AfterHearing =
+        new("AfterHearing", "That is after the hearing begins. Choose a deadline before it, so that cities act before the vote.");
+    public static readonly Refusal AlreadyDecided =
+        new("AlreadyDecided", "That hearing has its result. Ask cities to act on the bill’s next committee or floor vote.");
+    public static readonly Refusal BadLetter = new("BadLetter", "Ask for either calls or a letter, and say who gets the letter.");
     public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups that have members, up to {AlertDecider.MaxMembers} people.");
     public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} action alerts have gone out on this bill. Post anything more in its discussion.");
     public static readonly Refusal NotOpen = new("NotOpen", "That alert has ended. No action is needed.");
     public static readonly Refusal NobodyToCall = new("NobodyToCall", "Name the committee or floor, and a legislator for each person.");
     public static readonly Refusal BadPoints = new("BadPoints",
-        $"Give talking points, one on each line, in up to {CallRules.MaxPointsLength} characters.");
+        $"Shorten the talking points to {CallRules.MaxPointsLength} characters.");
     public static readonly Refusal BadReport = new("BadReport",
         $"Choose what you heard, and keep the note to {CallRules.MaxNoteLength} characters.");
     public static readonly Refusal OnlyDivisionOfficers = new("OnlyDivisionOfficers",

@@ -10,7 +10,8 @@ public sealed class AlertRights : IRights
         { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     public static readonly Right Answer =
-        new("one was asked", ActorKinds.Oneself, AlertRefusals.NotAsked, "alerts.answer", "alerts.report-call", "alerts.take-back-call");
+        new("one was asked", ActorKinds.Oneself, AlertRefusals.NotAsked, "alerts.answer", "alerts.take-back-answer", "alerts.report-call",
+            "alerts.take-back-call");
 
     public static readonly Right Review = new("any", ActorKinds.Rule, AlertRefusals.OnlyTheHub, "alerts.review", "alerts.note-vote");
 

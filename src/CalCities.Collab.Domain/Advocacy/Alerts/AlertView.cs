@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Voting;
 
@@ -22,18 +25,37 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
             {
                 Script = e.Script,
                 Subject = e.Subject,
+                Letter = e.Letter,
+                Request = RequestOf(new(recorded.Stream.Key), e, recorded.Time),
             })),
-        AlertEvent.Reworded e => view.With(e.Alert, alert =>
-            alert with { Ask = e.Ask, Script = alert.Script is { } script ? script with { Points = e.Points } : null }),
+        AlertEvent.Reworded e => view.With(e.Alert, alert => alert with
+        {
+            Ask = e.Ask,
+            Script = alert.Script is { } script ? script with { Points = e.Points } : null,
+            Subject = e.Subject is "" ? null : e.Subject ?? alert.Subject,
+        }),
         AlertEvent.DeadlineSet e => view.With(e.Alert, alert => alert with { Due = e.Due }),
         AlertEvent.CallReported e => view.With(e.Alert, alert =>
-            alert.With(new CallReport(recorded.Actor.Member!.Value, e.Legislator, e.Heard, e.Note, e.By, recorded.Time))),
+            alert.With(new CallReport(recorded.Actor.Member!.Value, e.Legislator, e.Heard, e.Note, e.By, recorded.Time)
+            {
+                City = Profile.HomeOf(e.Home, e.By.City),
+            })),
         AlertEvent.CallTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value, e)),
         AlertEvent.Voted e => view.With(e.Alert, alert => alert with { Result = e.Result }),
-        AlertEvent.Answered e => view.With(e.Alert, alert => alert with { Answers = alert.Answers.SetItem(recorded.Actor.Member!.Value.Value, e.Done) }),
-        AlertEvent.Ended e => view.With(e.Alert, alert => alert with { End = e.Why }),
+        AlertEvent.Answered e => view.With(e.Alert, alert =>
+            alert.With(recorded.Actor.Member!.Value, new AlertResponse(e.Done, Profile.HomeOf(e.Home, e.By.City), recorded.Time))),
+        AlertEvent.AnswerTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value)),
+        AlertEvent.Ended e => view.With(e.Alert, alert => alert with { End = e.Why, EndedAt = e.Hearing }),
+        AlertEvent.Reopened e => view.With(e.Alert, alert => alert with { End = null, EndedAt = null }),
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
+
+    /// <summary>What an alert asks of each city, and what ends it.</summary>
+    public static CityRequest RequestOf(BillId bill, AlertEvent.Called e, DateTimeOffset at)
+    {
+        var kind = e switch { { Script: not null } => RequestKind.Call, { Letter: not null } => RequestKind.Letter, _ => RequestKind.Any };
+        return new(bill, kind, e.Words, e.Script?.Location ?? e.Letter?.Body, at) { Hearing = e.Hearing, Stage = e.Stage };
+    }
 
     private AlertView With(int id, Func<Alert, Alert> change) => this with { Alerts = [.. Alerts.Select(alert => alert.Id == id ? change(alert) : alert)] };
 }
@@ -41,9 +63,18 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
 /// <summary>One alert: for which position, what is asked until when, of whom, by whom, and who answered what (by member).</summary>
 public sealed record Alert(
     int Id, MotionWords Words, string Ask, DateTimeOffset Due, ImmutableArray<string> To, ImmutableArray<AskedMember> Members, Byline By, DateTimeOffset At,
-    ImmutableSortedDictionary<string, AlertAnswer> Answers, AlertEnd? End)
+    ImmutableSortedDictionary<string, AlertResponse> Answers, AlertEnd? End)
 {
-    public static ImmutableSortedDictionary<string, AlertAnswer> NoAnswers { get; } = ImmutableSortedDictionary.Create<string, AlertAnswer>(StringComparer.Ordinal);
+    public static ImmutableSortedDictionary<string, AlertResponse> NoAnswers { get; } =
+        ImmutableSortedDictionary.Create<string, AlertResponse>(StringComparer.Ordinal);
+
+    public required CityRequest Request { get; init; }
+
+    /// <summary>Set where each city is asked for a letter.</summary>
+    public RequestedLetter? Letter { get; init; }
+
+    /// <summary>The hearing whose result ended it.</summary>
+    public HearingId? EndedAt { get; init; }
 
     /// <summary>Staff's own subject for its email.</summary>
     public string? Subject { get; init; }
@@ -59,6 +90,12 @@ public sealed record Alert(
     public static string InWords(DateTimeOffset due, string ask) =>
         FormattableString.Invariant($"By {California.Day(due):MMM d}, {California.Time(due)}: {ask}");
 
+    /// <summary>All that staff can correct, as one text.</summary>
+    public static string WordingOf(string? subject, string ask, string? points) => $"{subject}\n{ask}\n{points}".Trim();
+
+    /// <inheritdoc cref="WordingOf"/>
+    public string Wording() => WordingOf(Subject, Ask, Script?.Points);
+
     public ImmutableArray<CallTarget> TargetsOf(MemberId member) => Members.FirstOrDefault(asked => asked.Member == member)?.Calls ?? [];
 
     public CallReport? ReportOf(MemberId member, LegislatorId legislator) =>
@@ -66,7 +103,7 @@ public sealed record Alert(
 
     public bool Asks(MemberId member) => Members.Any(asked => asked.Member == member);
 
-    public AlertAnswer? AnswerOf(MemberId member) => Answers.TryGetValue(member.Value, out var done) ? done : null;
+    public AlertAnswer? AnswerOf(MemberId member) => Answers.GetValueOrDefault(member.Value)?.Done;
 
     /// <summary>How each division answers, by its name: how many were asked, and how many did what.</summary>
     public IEnumerable<DivisionAnswers> ByDivision =>
@@ -77,7 +114,7 @@ public sealed record Alert(
     internal Alert For(MemberId member) => this with
     {
         Members = Members.RemoveAll(asked => asked.Member != member),
-        Answers = AnswerOf(member) is { } own ? NoAnswers.Add(member.Value, own) : NoAnswers,
+        Answers = Answers.GetValueOrDefault(member.Value) is { } own ? NoAnswers.Add(member.Value, own) : NoAnswers,
         Reports = Reports.RemoveAll(report => report.Member != member),
         Result = Result?.For(TargetsOf(member)),
     };
@@ -85,8 +122,18 @@ public sealed record Alert(
     internal Alert With(CallReport report) => this with
     {
         Reports = Reports.RemoveAll(other => (other.Member, other.Legislator) == (report.Member, report.Legislator)).Add(report),
-        Answers = Answers.SetItem(report.Member.Value, AlertAnswer.Called),
+        Answers = Answers.SetItem(report.Member.Value, new(AlertAnswer.Called, report.City, report.At)),
     };
+
+    internal Alert With(MemberId member, AlertResponse response) => this with { Answers = Answers.SetItem(member.Value, response) };
+
+    /// <summary>Calls that they reported still answer it, unless it is "Called" that they take back.</summary>
+    internal Alert Without(MemberId member)
+    {
+        if (AnswerOf(member) != AlertAnswer.Called && Reports.LastOrDefault(report => report.Member == member) is { } call)
+            return With(call);
+        return this with { Answers = Answers.Remove(member.Value), Reports = Reports.RemoveAll(report => report.Member == member) };
+    }
 
     internal Alert Without(MemberId member, AlertEvent.CallTakenBack e) => this with
     {
@@ -94,6 +141,9 @@ public sealed record Alert(
         Answers = e.IsUnanswered ? Answers.Remove(member.Value) : Answers,
     };
 }
+
+/// <summary>What a member said that they did. City is theirs at that time, and null for the league's own people.</summary>
+public sealed record AlertResponse(AlertAnswer Done, CityId? City, DateTimeOffset At);
 
 /// <summary>A division's answers to an alert.</summary>
 public sealed record DivisionAnswers(string Division, int Asked, ImmutableDictionary<AlertAnswer, int> Done)
@@ -114,15 +164,13 @@ public sealed class AlertVisibility : IVisibility<AlertView, AlertEvent>
         : recorded.Event switch
         {
             AlertEvent.Called e when e.Members.Any(asked => asked.Member == viewer.Member) => recorded with { Event = e with { Members = e.Members.RemoveAll(asked => asked.Member != viewer.Member) } },
-            AlertEvent.Answered or AlertEvent.CallReported or AlertEvent.CallTakenBack
-                when recorded.Actor.Member == viewer.Member => recorded,
-            AlertEvent.Reworded e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
-            AlertEvent.DeadlineSet e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
+            var answer when answer.IsAnswer() && recorded.Actor.Member == viewer.Member => recorded,
             AlertEvent.Voted e when view.Find(e.Alert)?.TargetsOf(viewer.Member) is { IsEmpty: false } own => recorded with
             {
                 Event = new AlertEvent.Voted(e.Alert, e.Result.For(own), [.. e.Changed.Intersect(own.Select(one => one.Legislator))]),
             },
-            AlertEvent.Ended e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
+            AlertEvent.Reworded or AlertEvent.DeadlineSet or AlertEvent.Ended or AlertEvent.Reopened
+                when view.Find(recorded.Event.AlertNumber())?.Asks(viewer.Member) == true => recorded,
             _ => null,
         };
 }

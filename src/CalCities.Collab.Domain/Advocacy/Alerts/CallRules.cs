@@ -15,7 +15,7 @@ public static class CallRules
     /// <summary>Los Angeles lies in 15 Assembly districts.</summary>
     public const int MaxTargets = 30;
 
-    private const int MaxNameLength = 250;
+    internal const int MaxNameLength = 250;
 
     private static readonly Decision<AlertEvent> Unchanged = Decision<AlertEvent>.Accept();
 
@@ -26,7 +26,7 @@ public static class CallRules
             return call.Members.Any(asked => asked.Calls is not null) ? AlertRefusals.NobodyToCall : null;
         if (District.ChamberOf(script.Location) is null || !PlainText.Fits(script.Body, MaxNameLength) || !call.Members.All(HasTargets))
             return AlertRefusals.NobodyToCall;
-        return PlainText.Fits(Points(script.Points), MaxPointsLength) ? null : AlertRefusals.BadPoints;
+        return Points(script.Points).Length > MaxPointsLength ? AlertRefusals.BadPoints : null;
     }
 
     internal static string Points(string typed) =>
@@ -36,16 +36,22 @@ public static class CallRules
     {
         if (state.Find(c.Alert) is not { End: null } alert)
             return AlertRefusals.NotOpen;
-        var (ask, points) = (PlainText.Line(c.Ask), alert.Script is null ? "" : Points(c.Points));
+        var (ask, points) = (PlainText.Lines(c.Ask).Trim(), alert.Script is null ? "" : Points(c.Points));
+        var subject = c.Subject is null ? alert.Subject ?? "" : PlainText.Line(c.Subject);
         if (!PlainText.Fits(ask, AlertDecider.MaxAskLength))
             return AlertRefusals.BadAsk;
-        if (alert.Script is not null && !PlainText.Fits(points, MaxPointsLength))
+        if (points.Length > MaxPointsLength)
             return AlertRefusals.BadPoints;
-        if ((ask, points) == (alert.Ask, alert.Script?.Points ?? ""))
+        if (subject.Length > AlertDecider.MaxSubjectLength)
+            return AlertRefusals.SubjectTooLong;
+        if ((subject, ask, points) == (alert.Subject ?? "", alert.Ask, alert.Script?.Points ?? ""))
             return Unchanged;
-        if (Edits.WouldOverwrite(c.Replaces, $"{alert.Ask}\n{alert.Script?.Points}", $"{ask}\n{points}"))
+        if (Edits.WouldOverwrite(c.Replaces, alert.Wording(), Alert.WordingOf(subject, ask, points)))
             return Edits.SavedMeanwhile;
-        return new AlertEvent.Reworded(c.Alert, ask, points, Byline.Of(by.Profile, GroupId.Board));
+        return new AlertEvent.Reworded(c.Alert, ask, points, Byline.Of(by.Profile, GroupId.Board))
+        {
+            Subject = subject == (alert.Subject ?? "") ? null : subject,
+        };
     }
 
     internal static Decision<AlertEvent> Report(AlertView state, AlertCommand.ReportCall c, Actor actor)
@@ -60,7 +66,10 @@ public static class CallRules
             return AlertRefusals.BadReport;
         if (alert.ReportOf(by.Member, c.Legislator) is { } before && (before.Heard, before.Note) == (c.Heard, note))
             return Unchanged;
-        return new AlertEvent.CallReported(c.Alert, c.Legislator, c.Heard, note, Byline.Of(by.Profile, GroupId.Board));
+        return new AlertEvent.CallReported(c.Alert, c.Legislator, c.Heard, note, Byline.Of(by.Profile, GroupId.Board))
+        {
+            Home = by.Profile.HomeId,
+        };
     }
 
     internal static Decision<AlertEvent> TakeBack(AlertView state, AlertCommand.TakeBackCall c, Actor actor)
@@ -103,7 +112,8 @@ public static class CallRules
 
     /// <summary>A vote can end the bill, and that may end the alert first.</summary>
     private static bool IsDecidedBy(Alert alert, RollCall call) =>
-        alert.Script?.Location == call.Location && alert.End is null or AlertEnd.Voted or AlertEnd.MeasureEnded
+        alert.Script?.Location == call.Location
+        && alert.End is null or AlertEnd.Voted or AlertEnd.MeasureEnded or AlertEnd.Decided or AlertEnd.MovedOn
         && call.Kind == RollCallKind.OnTheBill && call.Date >= California.Day(alert.At)
         && (alert.Result is not { } result || (result.Day, result.Sequence) == (call.Date, call.Sequence));
 

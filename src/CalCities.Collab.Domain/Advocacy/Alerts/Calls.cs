@@ -1,4 +1,5 @@
 using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Alerts;
@@ -7,7 +8,10 @@ namespace CalCities.Collab.Alerts;
 /// <param name="Location">The code of the committee or floor.</param>
 /// <param name="Body">"Assembly Local Government Committee", "Senate floor".</param>
 /// <param name="Points">One talking point on each line.</param>
-public sealed record CallScript(string Location, string Body, string Points);
+public sealed record CallScript(string Location, string Body, string Points)
+{
+    public string[] Lines() => Points.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+}
 
 /// <param name="Name">With the title: "Senator Scott Wiener".</param>
 public sealed record CallTarget(LegislatorId Legislator, string Name);
@@ -22,7 +26,11 @@ public enum Heard
     WillVoteNo = 4,
 }
 
-public sealed record CallReport(MemberId Member, LegislatorId Legislator, Heard Heard, string Note, Byline By, DateTimeOffset At);
+public sealed record CallReport(MemberId Member, LegislatorId Legislator, Heard Heard, string Note, Byline By, DateTimeOffset At)
+{
+    /// <summary>The caller's city then; null for the league's own people.</summary>
+    public CityId? City { get; init; }
+}
 
 /// <summary>The roll call that an alert was about, with the votes of the legislators who were to be called.</summary>
 public sealed record CallResult(DateOnly Day, int Sequence, int Ayes, int Noes, bool? Passed, ImmutableArray<TargetVote> Votes)

@@ -12,22 +12,25 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
 
     public string InWords => District.BodyName(Location, Name);
 
-    /// <summary>The hearings for which the bill is still set, the soonest first.</summary>
+    /// <summary>The hearings for which the bill is still set and that have no result, the soonest first.</summary>
     public static IEnumerable<HearingRow> Coming(BillId bill, IEnumerable<HearingRow> hearings, DateOnly today) => hearings
         .Where(row => !row.IsCancelled && row.Hearing.Day >= today)
-        .Where(row => row.Bills.Any(one => one.Bill == bill && one.Standing == HearingStatus.Set)).OrderBy(row => row.Hearing.Day);
+        .Where(row => row.Bills.Any(one => one.Bill == bill && one is { Standing: HearingStatus.Set, Outcome: null }))
+        .OrderBy(row => row.Hearing.Day);
 
     /// <summary>The next first: its committee, those that have it on an agenda, the floors, and then where it has been.</summary>
-    public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> coming)
+    public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> hearings, DateTimeOffset now)
     {
-        var heard = coming.ToList();
+        var known = hearings.ToList();
+        var outlook = BillOutlook.Of(bill, known, LegislativeCalendar.Empty, now);
         var (here, there) = (bill.Place?.House is "Senate" or "Assembly" ? bill.Place.House : bill.Number!.Origin) == "Senate"
             ? ("SFLOOR", "AFLOOR")
             : ("AFLOOR", "SFLOOR");
         IEnumerable<string?> locations =
         [
-            bill.PlaceNow() is { Secondary: "Committee" } place ? place.Location : null,
-            .. heard.Select(row => row.Hearing.Committee), here, bill.Number!.IsOfOneHouse ? null : there,
+            outlook.Holder?.IsCommittee() is true ? outlook.Holder.Code : null,
+            .. Coming(bill.Number!.Id, known, California.Day(now)).Select(row => row.Hearing.Committee),
+            here, bill.Number.IsOfOneHouse ? null : there, outlook.Heard?.Hearing.Committee,
             .. bill.RollCalls.Reverse().Select(call => call.Location),
         ];
         return
@@ -35,10 +38,17 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
             .. from location in locations.OfType<string>().Distinct(StringComparer.Ordinal)
                let chamber = District.ChamberOf(location)
                where chamber is not null
-               let listed = heard.Find(row => row.Hearing.Committee == location)?.Committee
+               let listed = known.Find(row => row.Hearing.Committee == location)?.Committee
+                   ?? (outlook.Holder?.Code == location ? outlook.Holder.Name : null)
+               orderby outlook.IsDoneIn(location)
                select new Venue(location, chamber.Value, bill.Committees.GetValueOrDefault(location)?.Name ?? Bare(listed) ?? location),
         ];
     }
+
+    /// <summary>Whether it has yet to vote, so that cities can be asked to call.</summary>
+    public bool IsAhead(BillView bill, IEnumerable<HearingRow> hearings, DateTimeOffset now) =>
+        BillOutlook.Of(bill, hearings, LegislativeCalendar.Empty, now).IsAheadIn(Location)
+        && (VoteOn(bill) is not { } vote || HasReconsidered(bill, vote));
 
     /// <summary>Its latest vote on the bill, unless the bill has come back to it since, as for concurrence.</summary>
     public RollCall? VoteOn(BillView bill)

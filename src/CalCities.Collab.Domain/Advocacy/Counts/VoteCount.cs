@@ -5,10 +5,13 @@ using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
 
-/// <summary>What a city has done toward one legislator. IsAsked: an open alert asks it to call them.</summary>
+/// <summary>What a city has done toward one legislator. Called is about this vote. IsAsked: an open alert asks it to call them.</summary>
 public sealed record CityEffort(CityRow City, bool Wrote, bool Called, bool IsAsked)
 {
     public bool HasActed => Wrote || Called;
+
+    /// <summary>A letter is no call, and cities that wrote are the best callers.</summary>
+    public bool CanBeAsked => !Called && !IsAsked;
 }
 
 /// <summary>One member of the body that is counted. Person is null for someone whom the hub can't link.</summary>

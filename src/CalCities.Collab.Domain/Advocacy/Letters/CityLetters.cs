@@ -27,6 +27,10 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
     /// <summary>The letter to them for the position that holds now, while it hasn't been sent; there is one, however often it is begun. League: as in <see cref="Validate"/>.</summary>
     public Letter? UnsentTo(Addressee to, BillFact bill, PositionFact? league) => To(to, bill, league).LastOrDefault(letter => letter.Stage is not LetterStage.Sent);
 
+    /// <summary>The same, by <see cref="Addressee.Body"/>.</summary>
+    public Letter? UnsentTo(string body, BillFact bill, PositionFact? league) =>
+        Letters.LastOrDefault(letter => letter.To.Body() == body) is { } known ? UnsentTo(known.To, bill, league) : null;
+
     /// <summary>Whether they have the city's letter for the position that holds now.</summary>
     public bool HasSentTo(Addressee to, BillFact bill, PositionFact? league) => To(to, bill, league).Any(letter => letter.Stage is LetterStage.Sent);
 

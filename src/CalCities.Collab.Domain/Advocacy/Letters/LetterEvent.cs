@@ -63,6 +63,9 @@ public sealed record Addressee(AddresseeKind Kind, string Code, string Name)
     /// <summary>"the Senate", but "CalRecycle".</summary>
     public string InSentence() => Kind == AddresseeKind.Named ? Name : $"the {Name}";
 
+    /// <summary>How requests and a city's record name them: by their code, or by name if they have none.</summary>
+    public string Body() => Code == "" ? InSentence() : Code;
+
     /// <summary>A committee has one code, and names as its sources have them.</summary>
     public bool IsSameAs(Addressee other) =>
         (Kind, Code) == (other.Kind, other.Code) && (Kind != AddresseeKind.Named || Name == other.Name);

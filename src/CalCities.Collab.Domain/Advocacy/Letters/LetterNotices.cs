@@ -1,5 +1,4 @@
 using System.Globalization;
-using CalCities.Collab.Following;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Notices.NoticeAction;
@@ -12,7 +11,7 @@ public sealed class LetterNotices : INoticeRules<LetterEvent, CityLetters>
     /// <summary>A city's own position is numbered like one of its letters, which count from 1.</summary>
     private const int OwnPosition = 0;
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<LetterEvent> recorded, CityLetters view)
     {
@@ -46,9 +45,8 @@ public sealed class LetterNotices : INoticeRules<LetterEvent, CityLetters>
 
     private static NoticeAction[] StopReminders(CityLetters view, int letter)
     {
-        var officials = Audiences.OfficialsOf(view.Id.City);
-        var reminders = NoticeKeys.LetterRemindersFor(view.Find(letter)!.To.Code);
-        return [new Join(SendersOf(view, letter), officials.Link()), new Retract(SubjectId.Of(view.Id.Bill.Stream), reminders, officials)];
+        var (officials, to) = (Audiences.OfficialsOf(view.Id.City), view.Find(letter)!.To);
+        return [new Join(SendersOf(view, letter), officials.Link()), .. LetterRequests.End(view.Id.Bill, to.Body(), officials)];
     }
 
     private static Audience.Named WritersOf(CityLettersId id, int letter) =>

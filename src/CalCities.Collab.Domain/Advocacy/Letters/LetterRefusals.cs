@@ -30,8 +30,9 @@ public static class LetterRefusals
     public static readonly Refusal PositionChanged = new("PositionChanged", "The position has changed since this letter was started. Start a new letter for the current one; what you wrote here is kept.");
     public static readonly Refusal Stale = new("Stale",
         "The league took its position on an earlier text, and nobody has said yet whether it still applies. "
-        + "Your draft is kept: you can finish it as soon as staff confirm the position or the Board decides again.");
-    public static readonly Refusal Replaced = new("Replaced", "The bill was gutted and amended after the league took its position. Your draft is kept: you can finish it when the Board has decided again.");
+        + "A letter can be finished as soon as staff confirm the position or the Board decides again.");
+    public static readonly Refusal Replaced = new("Replaced",
+        "The bill was gutted and amended after the league took its position. A letter can be finished when the Board has decided again.");
     public static readonly Refusal OfFormerSubject = new("OfFormerSubject", "The bill was gutted and amended after this letter was started. Start a new letter on what the bill is about now; what you wrote here is kept.");
     public static readonly Refusal OwnStale = new("OwnStale", "The bill was amended after your city's own position was recorded. If the position still applies, record it again, then finish the letter.");
     public static readonly Refusal NotFinished = new("NotFinished", "Only a finished letter can be marked as sent. Finish it first.");

@@ -24,17 +24,11 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         var outlook = BillOutlook.Of(bill, hearings?.Rows ?? [], calendar ?? LegislativeCalendar.Empty, now);
         if (outlook.Status.HasEnded)
             return new(null, null, $"{Ending(bill, outlook.Status.State)}. Letters are closed.", []);
-        if (outlook is { Status.IsStopped: true, Hearing: null })
+        if (outlook.Status.IsStopped && !outlook.IsAheadIn(outlook.Hearing?.Hearing.Committee ?? ""))
             return new(null, null, $"{outlook.Status.Words}. {NobodyDecides}", []);
         var way = ToHolder(bill, outlook, now, hearings, rules ?? LetterRules.Initial, calendar ?? LegislativeCalendar.Empty);
         if (LastHearing(way.To, hearings, now) is { Bills: [{ Outcome: { } outcome }] } heard)
-        {
-            var words = $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.";
-            var advice = outcome.Kind is OutcomeKind.Passed or OutcomeKind.Referred
-                ? " A letter will do more once the next committee or the floor has the bill."
-                : "";
-            return new(way.To, null, words + advice, []);
-        }
+            return new(way.To, null, $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.", []);
 
         // The extract is a day behind the room, so it may have the bill somewhere else than where it is being heard.
         var today = Coming(hearings, now).Where(row => row.Hearing.Day <= California.Day(now)).ToList();
@@ -57,10 +51,10 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
             return new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []);
         }
 
-        // After a result that names no next committee, the one that heard the bill still gets letters.
-        var heard = outlook.Heard is { Hearing.IsFloor: false } row ? new DecidingBody(row.Hearing.Committee, row.Committee) : null;
-        if ((outlook.Holder ?? outlook.Next ?? heard) is { } committee)
+        if ((outlook.Holder ?? outlook.Next) is { } committee)
             return BeforeCommittee(bill, $"{committee.Name} Committee", committee.Code, rules, now, hearings);
+        if (outlook.Heard is not null)
+            return new(null, null, $"{outlook.Status.Words}. As soon as the next committee or a floor has it, you can write from here.", []);
         return outlook.Status.State is BillState.AwaitingReferral or BillState.Unknown
             ? new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", [])
             : new(null, null, "The bill is between steps. As soon as a committee or a floor has it, you can write from here.", []);
@@ -72,7 +66,9 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         List<Addressee?> all = [Now(bill, now, hearings).To, Now(bill, now).To];
         if (bill.Number!.Rules.LettersGoTo == LetterRecipient.Legislature)
             all.AddRange([FloorOf("Assembly"), FloorOf("Senate"), bill.Number.IsResolution ? null : Governor]);
-        return [.. all.OfType<Addressee>().Concat(Coming(hearings, now).Select(CommitteeOf)).DistinctBy(to => (to.Kind, to.Code))];
+        var outlook = BillOutlook.Of(bill, hearings?.Rows ?? [], LegislativeCalendar.Empty, now);
+        var known = all.OfType<Addressee>().Concat(Coming(hearings, now).Select(CommitteeOf)).DistinctBy(to => (to.Kind, to.Code));
+        return [.. known.Where(to => !outlook.IsDoneIn(to.Code))];
     }
 
     private static LetterWay OfMeasure(MeasureRules rules, MeasureFacts facts, DateTimeOffset now)

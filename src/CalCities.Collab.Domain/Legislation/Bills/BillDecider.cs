@@ -30,16 +30,23 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
 
     public static BillView Fold(BillView state, Recorded<BillEvent> recorded) => BillView.Fold(state, recorded);
 
-    public static Fact? GetFact(BillView state) => state.Number is not { } number ? null : new BillFact(number.ToString(), state.Subject)
+    public static Fact? GetFact(BillView state)
     {
-        Prints = state.Prints,
-        Authors = state.AuthorNames,
-        HasEnded = BillStatus.Of(state).HasEnded,
-        Successor = state.Successor,
-        Recipient = state.Facts?.Recipient,
-        OutsideName = number.Rules.HasOwnNumber ? null
-            : state.Subject.TrimEnd('.') + (state.Facts is { Docket: not "" and var docket } ? $" ({docket})" : ""),
-    };
+        if (state.Number is not { } number)
+            return null;
+        var status = BillStatus.Of(state);
+        return new BillFact(number.ToString(), state.Subject)
+        {
+            Prints = state.Prints,
+            Authors = state.AuthorNames,
+            HasEnded = status.HasEnded,
+            Stage = new(BillProgress.HolderOf(state)?.Code, status.IsStopped),
+            Successor = state.Successor,
+            Recipient = state.Facts?.Recipient,
+            OutsideName = number.Rules.HasOwnNumber ? null
+                : state.Subject.TrimEnd('.') + (state.Facts is { Docket: not "" and var docket } ? $" ({docket})" : ""),
+        };
+    }
 
     private static Decision<BillEvent> Observe(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings, DateOnly today)
     {

@@ -13,6 +13,9 @@ public sealed record BillFact(string Number, string Subject) : Fact
     /// <summary>It became law, was vetoed or adopted, or died, or its session has ended.</summary>
     public bool HasEnded { get; init; }
 
+    /// <summary>Where the Legislature's record has it.</summary>
+    public BillStage? Stage { get; init; }
+
     /// <inheritdoc cref="BillView.Successor" />
     public BillId? Successor { get; init; }
 
@@ -25,6 +28,10 @@ public sealed record BillFact(string Number, string Subject) : Fact
     /// <summary>Why nothing new can start under this number; null if it can.</summary>
     public Refusal? ValidateOldNumber() => Successor is { } successor ? BillRefusals.Renumbered(successor) : null;
 }
+
+/// <param name="Holder">The code of the committee or floor that has the bill; empty for the Governor, and null between steps.</param>
+/// <param name="IsStopped">See <see cref="BillStatus.IsStopped"/>.</param>
+public sealed record BillStage(string? Holder, bool IsStopped);
 
 /// <summary>A print of a bill, and since when the hub has known of it. Action and subject are empty where unknown.</summary>
 /// <param name="Order">Counts down from 99, the first print.</param>

@@ -61,6 +61,19 @@ public sealed record BillOutlook(BillStatus Status, DecidingBody? Holder, int St
         return heard is null || bill.Status.HasEnded ? outlook : outlook.After(heard);
     }
 
+    /// <summary>Whether this committee or floor is done with the bill, by a result that the history doesn't have yet.</summary>
+    public bool IsDoneIn(string body) =>
+        Heard?.Hearing.Committee == body && Holder?.Code != body && Hearing?.Hearing.Committee != body;
+
+    /// <summary>Whether this committee or floor may still vote on the bill. Nobody is asked to write or call otherwise.</summary>
+    public bool IsAheadIn(string body)
+    {
+        if (Status.HasEnded || IsDoneIn(body))
+            return false;
+        // A two-year bill can be set for a hearing again.
+        return !Status.IsStopped || (Hearing is not null && (Heard is null || Hearing.Hearing.Committee == Heard.Hearing.Committee));
+    }
+
     /// <summary>The committee hearings that a bill is set for and that have no result, the soonest first.</summary>
     public static IEnumerable<HearingRow> Coming(IEnumerable<HearingRow> hearings, DateTimeOffset now) =>
         from row in hearings

@@ -39,7 +39,7 @@ public sealed record BillProgress(BillStatus Status, DecidingBody? Holder, DateO
         };
     }
 
-    private static DecidingBody? HolderOf(BillView bill) => bill.PlaceNow() switch
+    internal static DecidingBody? HolderOf(BillView bill) => bill.PlaceNow() switch
     {
         { House: "Governor" } or { Location: "Enrollment" } => DecidingBody.Governor,
         { House: { } house, Secondary: "Committee", Location: { } code } => new(code, $"{house} {bill.NameOf(code)}"),

@@ -48,6 +48,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
 
     public static HearingView Fold(HearingView state, Recorded<HearingEvent> recorded) => HearingView.Fold(state, recorded);
 
+    public static Fact? GetFact(HearingView state) => HearingFact.Of(state);
+
     private static Decision<HearingEvent> DecideForPerson(
         HearingView state, HearingId hearing, HearingCommand command, Actor.Person by, DecisionContext context)
     {

@@ -60,10 +60,20 @@ public abstract record HearingEvent
         : HearingEvent, ISigned;
 
     [Kind("hearings.confirmed.v1")]
-    public sealed record Confirmed(int Entry, Byline By) : HearingEvent;
+    public sealed record Confirmed(int Entry, Byline By) : HearingEvent
+    {
+        /// <summary>The report's bill. Older events lack it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public BillId? Bill { get; init; }
+    }
 
     [Kind("hearings.struck.v1")]
-    public sealed record Struck(int Entry, Byline By) : HearingEvent, ISigned;
+    public sealed record Struck(int Entry, Byline By) : HearingEvent, ISigned
+    {
+        /// <summary>The report's bill. Older events lack it, and so do those that a <see cref="ResultsReported"/> follows.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public BillId? Bill { get; init; }
+    }
 
     [Kind("hearings.roll-called.v1")]
     public sealed record RollCalled(BillId Bill, string Number, OfficialRoll Roll) : HearingEvent;

@@ -23,12 +23,13 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     public static readonly NoticeType LetterDue = new("letter-due", InboxKind.Letters, NoticeType.AnyMember);
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
     {
         var (hearing, subject) = (new HearingId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
-        return recorded.Event switch
+        var decided = view.Bills.Where(bill => bill.Told is { Outcome: not null } told && told.Version == recorded.Version);
+        IEnumerable<NoticeAction> actions = recorded.Event switch
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. NotifyNext(hearing, view, e)],
             HearingEvent.Reported e => [.. StopAsking(hearing, view.Find(e.Bill)!), .. NotifyNext(hearing, view, e)],
@@ -49,6 +50,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
                 StopReminding(hearing, view, e.Bills.Where(bill => bill.Now != HearingStatus.Set).Select(bill => bill.Bill)),
             _ => [],
         };
+        return actions.Concat(StopReminding(hearing, view, decided.Select(bill => bill.Bill)));
     }
 
     private static Notify AskStaff(HearingId hearing, HearingView view, HearingEvent.Reported e)

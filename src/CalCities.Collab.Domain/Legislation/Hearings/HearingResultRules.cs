@@ -31,7 +31,9 @@ public static class HearingResultRules
     {
         if (FindReport(state, entry) is not { } report)
             return HearingRefusals.NoSuchEntry;
-        return report.IsConfirmed ? Decision<HearingEvent>.Accept() : new HearingEvent.Confirmed(entry, by);
+        if (report.IsConfirmed)
+            return Decision<HearingEvent>.Accept();
+        return new HearingEvent.Confirmed(entry, by) { Bill = state.BillOf(entry).Bill };
     }
 
     internal static Decision<HearingEvent> Strike(HearingView state, int entry, Actor.Person person, Byline by)
@@ -40,7 +42,7 @@ public static class HearingResultRules
             return HearingRefusals.NoSuchEntry;
         if (!HearingRights.MayStrike(new Viewer(person.Member, person.Profile), report))
             return HearingRefusals.NotYours;
-        return new HearingEvent.Struck(entry, by);
+        return new HearingEvent.Struck(entry, by) { Bill = state.BillOf(entry).Bill };
     }
 
     internal static Decision<HearingEvent> TakeRecord(HearingView state, HearingCommand.TakeRecord c)

@@ -97,7 +97,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             && IsSameCount(totals.Moment, moment))
             return Counted(bill, moment.Words == "" ? totals.Moment : moment, votes);
         if (bill.Last is { } last && IsRepeat(bill, last.Moment, moment))
-            return isStaff && !last.IsConfirmed ? new HearingEvent.Confirmed(last.Entry, byline) : Decision<HearingEvent>.Accept();
+            return isStaff ? HearingResultRules.Confirm(state, last.Entry, byline) : Decision<HearingEvent>.Accept();
         if (moment.Kind == MomentKind.ReconsiderationGranted && bill.Last?.Moment.Kind != MomentKind.Failed)
             return HearingRefusals.NothingToReconsider;
         if (moment.Kind != MomentKind.ReconsiderationGranted && bill.IsDone)

@@ -1,65 +1,65 @@
+using System.Text.Json;
+using CalCities.Collab.Kernel.Log;
+
 namespace CalCities.Collab.Alerts;
 
-/// <summary>Who is asked to act and has not answered, and the answers. Topics: a member's id.</summary>
-internal sealed class AlertIndex : IIndex
+/// <summary>Who is asked to act and has not answered. Topics: a member's id.</summary>
+internal sealed class AlertIndex(IEventStore store, Kinds kinds) : IIndex
 {
+    private const string AddMember =
+        "insert into alert_members (member, bill, alert) values (@member, @bill, @alert) on conflict (member, bill, alert) do nothing";
+
+    private const string RemoveMember = "delete from alert_members where member = @member and bill = @bill and alert = @alert";
+
+    private readonly ViewCache views = new(store, kinds);
+
     public string Name => "alerts";
-    public int Version => 2;
-    public IReadOnlyList<string> Tables => ["alerts", "alert_members", "alert_answers"];
 
-    public void Project(Recorded<object> recorded, IndexBatch batch)
+    public int Version => 3;
+
+    public IReadOnlyList<string> Tables => ["alerts", "alert_members"];
+
+    public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
     {
-        var bill = recorded.Stream.Key;
-        switch (recorded.Event)
+        foreach (var recorded in events)
         {
-            case AlertEvent.Called e:
-                batch.Run("insert into alerts (bill, alert, number, ask, due) values (@bill, @alert, @number, @ask, @due)",
-                    new { bill, alert = e.Alert, number = e.Number, ask = e.Ask, due = e.Due.ToUnixTimeMilliseconds() });
-                foreach (var asked in e.Members)
-                {
-                    batch.Run("insert into alert_members (member, bill, alert) values (@member, @bill, @alert)", new { member = asked.Member.Value, bill, alert = e.Alert });
-                    batch.Touch(asked.Member.Value);
-                }
-
-                break;
-
-            case AlertEvent.Answered e when recorded.Actor.Member is { } member:
-                Answer(batch, bill, e.Alert, member.Value, e.Done);
-                break;
-
-            case AlertEvent.CallReported e when recorded.Actor.Member is { } member:
-                Answer(batch, bill, e.Alert, member.Value, AlertAnswer.Called);
-                break;
-
-            case AlertEvent.CallTakenBack { IsUnanswered: true } e when recorded.Actor.Member is { } member:
-                Answer(batch, bill, e.Alert, member.Value, null);
-                break;
-
-            case AlertEvent.Reworded e:
-                batch.Run("update alerts set ask = @Ask where bill = @bill and alert = @Alert", new { bill, e.Alert, e.Ask });
-                batch.TouchFound("select member from alert_members where bill = @key", bill);
-                break;
-
-            case AlertEvent.DeadlineSet e:
-                batch.Run("update alerts set due = @due where bill = @bill and alert = @Alert",
-                    new { bill, e.Alert, due = e.Due.ToUnixTimeMilliseconds() });
-                batch.TouchFound("select member from alert_members where bill = @key", bill);
-                break;
-            case AlertEvent.Ended e:
-                batch.Run("update alerts set ended = 1 where bill = @bill and alert = @alert", new { bill, alert = e.Alert });
-                batch.TouchFound("select member from alert_members where bill = @key", bill);
-                break;
+            if (recorded.Event is AlertEvent happened)
+                Project(recorded.With(happened), await views.After<AlertView, AlertEvent>(recorded.With(happened), cancel), batch);
         }
     }
 
-    private static void Answer(IndexBatch batch, string bill, int alert, string member, AlertAnswer? done)
+    private static void Project(Recorded<AlertEvent> recorded, AlertView view, IndexBatch batch)
     {
-        var row = new { bill, alert, member, done = (int?)done };
-        batch.Run("delete from alert_members where member = @member and bill = @bill and alert = @alert", row);
-        batch.Run("delete from alert_answers where member = @member and bill = @bill and alert = @alert", row);
-        batch.Run(done is null
-            ? "insert into alert_members (member, bill, alert) values (@member, @bill, @alert)"
-            : "insert into alert_answers (member, bill, alert, done) values (@member, @bill, @alert, @done)", row);
-        batch.Touch(member);
+        var alert = view.Find(recorded.Event.AlertNumber())!;
+        if (recorded.Event is AlertEvent.Called)
+        {
+            foreach (var asked in alert.Members)
+                batch.Run(AddMember, new { member = asked.Member.Value, bill = recorded.Stream.Key, alert = alert.Id });
+        }
+
+        if (recorded.Event.IsAnswer() && recorded.Actor.Member is { } member)
+        {
+            var row = new { member = member.Value, bill = recorded.Stream.Key, alert = alert.Id };
+            batch.Run(alert.AnswerOf(member) is null ? AddMember : RemoveMember, row);
+            batch.Touch(member.Value);
+            return;
+        }
+
+        batch.Run(
+            """
+            insert into alerts (bill, alert, number, ask, due, ended, request) values (@bill, @Id, @Number, @Ask, @due, @ended, @request)
+            on conflict (bill, alert) do update set ask = excluded.ask, due = excluded.due, ended = excluded.ended
+            """,
+            new
+            {
+                bill = recorded.Stream.Key,
+                alert.Id,
+                view.Number,
+                alert.Ask,
+                due = alert.Due.ToUnixTimeMilliseconds(),
+                ended = alert.End is null ? 0 : 1,
+                request = JsonSerializer.Serialize(alert.Request, Kinds.Json),
+            });
+        batch.TouchFound("select member from alert_members where bill = @key", recorded.Stream.Key);
     }
 }

@@ -38,7 +38,9 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                 NotifySaved(tell);
                 break;
             case NoticeAction.Revise revise:
-                Change(revise.Subject, revise.Key, "excerpt = @excerpt", revise.Excerpt);
+                Change(revise.Subject, revise.Key, "excerpt = @text", revise.Excerpt);
+                if (revise.Sentence is not null)
+                    Change(revise.Subject, revise.Key, "sentence = @text", revise.Sentence);
                 break;
             case NoticeAction.Relabel relabel:
                 Relabel(relabel);
@@ -250,10 +252,10 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             batch.Run("insert into inbox_told values (@path, @scope, '') on conflict (path, scope) do nothing", sql.Parameters);
     }
 
-    private void Change(SubjectId subject, string key, string assignment, string excerpt = "")
+    private void Change(SubjectId subject, string key, string assignment, string text = "")
     {
         var path = PathOf(subject, key);
-        batch.Run($"update inbox_notices set {assignment} where {IsAtPath}", new { path, excerpt });
+        batch.Run($"update inbox_notices set {assignment} where {IsAtPath}", new { path, text });
         TouchRecipientsOf(path);
     }
 

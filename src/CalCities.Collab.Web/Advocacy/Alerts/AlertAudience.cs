@@ -1,5 +1,7 @@
 using CalCities.Collab.Cities;
+using CalCities.Collab.Counts;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Alerts;
 
@@ -34,6 +36,22 @@ internal sealed class AlertAudience(GroupQueries groups, CityQueries cities, Mem
                 where (seated.Contains(member.Member) && home is not { IsMember: false }) || (home is { IsMember: true } && (single.Contains(home.City) || chosen.Contains(home.Division)))
                 select new AskedMember(member.Member, home is null ? "" : names.GetValueOrDefault(home.Division, ""))]
         );
+    }
+
+    /// <summary>Those of them who have a legislator in this committee or house, each with whom to call.</summary>
+    public async Task<ImmutableArray<AskedMember>> Calling(ImmutableArray<AskedMember> asked, Legislature legislature, Venue venue)
+    {
+        var roster = venue.IsFloor ? legislature.Floor(venue.Chamber) : legislature.Committee(venue.Chamber, venue.Name);
+        var voters = (roster?.Members ?? []).Select(member => member.Legislator).ToHashSet();
+        var people = await members.Everyone();
+        return [.. asked.Select(one => one with { Calls = TargetsOf(people[one.Member].Home) }).Where(one => one.Calls?.Length > 0)];
+
+        ImmutableArray<CallTarget> TargetsOf(CityId? home) =>
+        [
+            .. from person in home is { } city ? legislature.Representing(city) : []
+               where voters.Contains(person.Id)
+               select new CallTarget(person.Id, person.TitledName),
+        ];
     }
 
     /// <summary>The officials of these cities, each with their own city's legislators to call.</summary>

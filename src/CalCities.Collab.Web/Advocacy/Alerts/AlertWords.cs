@@ -1,3 +1,6 @@
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Voting;
+
 namespace CalCities.Collab.Alerts;
 
 /// <summary>Action alerts in plain words.</summary>
@@ -11,6 +14,32 @@ internal static class AlertWords
         _ => "Can’t",
     };
 
+    /// <summary>As the one who is asked says it.</summary>
+    public static string Button(AlertAnswer done) => done == AlertAnswer.LetterSent ? "We sent our own letter" : Of(done);
+
+    /// <summary>Staff's subject, or else what it asks for.</summary>
+    public static string Title(Alert alert, string number) => alert switch
+    {
+        { Subject: { } subject } => subject,
+        { Letter: { } letter } => $"Write to {letter.To} about {number}",
+        { Script: not null } => $"Call about {number}",
+        _ => $"Act on {number}",
+    };
+
+    public static string Position(MotionWords words) => $"The league’s position: {words.InWords().TrimEnd('.')}.";
+
+    /// <summary>A legislator's offices that have a number.</summary>
+    public static IEnumerable<(string Office, string Phone)> Phones(Contact contact) =>
+        new[] { (Office: "the Capitol", Phone: contact.CapitolPhone), (Office: "the district", Phone: contact.DistrictPhone) }
+            .Where(office => LegislatorWords.Dial(office.Phone) is not null);
+
+    /// <summary>The first thing to say on the phone.</summary>
+    public static string Opening(Profile caller, string number, bool? asksForAye)
+    {
+        var request = asksForAye switch { true => " Please vote yes.", false => " Please vote no.", null => "" };
+        return $"I’m calling as {caller.Office}{(caller.City is { } city ? $" of {city}" : "")} about {number}.{request}";
+    }
+
     /// <summary>Why nobody is asked any more.</summary>
     public static string Of(AlertEnd why) => why switch
     {
@@ -18,6 +47,8 @@ internal static class AlertWords
         AlertEnd.PositionChanged => "The league’s position has since changed. No action is needed.",
         AlertEnd.Replaced => "The bill has been amended into a different bill. No action is needed.",
         AlertEnd.Voted => "The vote has been taken. Thank you to everyone who called.",
+        AlertEnd.Decided => "The hearing has its result. Thank you to everyone who acted.",
+        AlertEnd.MovedOn => "The bill is no longer at that step. Thank you to everyone who acted.",
         AlertEnd.Renumbered => "The measure has a new number. Its page says whether the league still asks you to act.",
         AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources can’t be used to urge a vote on it, so this alert has ended.",
         _ => "The bill is no longer active. Thank you to everyone who acted.",

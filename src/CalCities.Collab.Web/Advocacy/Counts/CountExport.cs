@@ -2,10 +2,11 @@ using CalCities.Collab.Alerts;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.CityActions;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
-using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
+using CalCities.Collab.Positions;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Settings;
 using CalCities.Collab.Spreadsheets;
@@ -27,23 +28,26 @@ internal static class CountExport
     public static void MapCounts(this WebApplication app) => app.MapGet("/bills/{id}/count.csv", Download);
 
     private static async Task<IResult> Download(
-        HttpContext http, string id, string? at, string? after, LiveTopics topics, HearingQueries hearings, LetterQueries letters,
+        HttpContext http, string id, string? at, string? after, LiveTopics topics, HearingQueries hearings, CityActionQueries actions,
         MemberQueries members, CityQueries cities, IAudit audit, TimeProvider clock, Demonstration demo, bool notes = false)
     {
         var (bill, cancel) = (new BillId(id), http.RequestAborted);
         if (await http.Viewer() is not { } viewer || !CountRights.MaySee(viewer.Profile) || bill.Number is not { Kind: null }
             || (await topics.Read(bill, viewer, cancel)).View is not { } view)
             return Results.NotFound();
-        var coming = Venue.Coming(bill, (await hearings.Of(bill, cancel)).Rows, California.Day(clock.GetUtcNow()));
-        if (Venue.AllOf(view, coming).FirstOrDefault(one => at is null || one.Location == at) is not { } venue)
+        var (known, now) = ((await hearings.Of(bill, cancel)).Rows, clock.GetUtcNow());
+        if (Venue.AllOf(view, known, now).FirstOrDefault(one => at is null || one.Location == at) is not { } venue)
             return Results.Text("The bill has moved on. Open its count again.", statusCode: StatusCodes.Status404NotFound);
 
         var legislature = await topics.Legislature(cancel);
         var leans = (await topics.Read(CountId.Of(bill), viewer, cancel)).View ?? CountView.Empty;
         var alerts = (await topics.Read(AlertId.Of(bill), viewer, cancel)).View?.Alerts ?? [];
         var count = VoteCount.Of(view, venue, legislature, leans, after is not null && after == CountWords.KeyOf(venue.VoteOn(view)));
-        var outreach = new Outreach((await letters.SentOn(bill, cancel)).Rows, alerts, await members.Everyone(cancel));
-        var table = Table(view, outreach.AddTo(count, legislature, await cities.All(cancel)));
+        var position = (await topics.Read(PositionId.Of(bill), viewer, cancel)).View ?? PositionView.Nothing;
+        var league = PositionDecider.GetFact(position) as PositionFact;
+        var outreach = new Outreach(await actions.On(bill, cancel), alerts, await members.Everyone(cancel), league);
+        var closed = count.Result is null ? CountWords.WhyClosed(venue, view, known, now) : null;
+        var table = Table(view, outreach.AddTo(count, view, legislature, await cities.All(cancel), now), closed);
         // Administrators read the audit, and may not know which bills are counted.
         await audit.Note(viewer.Member.Value, AuditActions.Exported, "Downloaded a vote count.");
         var name = Slug.Of($"{view.Number} {venue.InWords}");
@@ -52,10 +56,10 @@ internal static class CountExport
     }
 
     /// <summary>The headings come first, so that the rows sort. The last line says what was counted.</summary>
-    private static List<string?[]> Table(BillView bill, VoteCount count)
+    private static List<string?[]> Table(BillView bill, VoteCount count, string? closed)
     {
         var tally = FormattableString.Invariant($"{Plural.Of(count.LikelyAyes, "likely aye")}; {count.Needs.Ayes} needed");
-        var summary = $"For league staff only. {bill.Number}, {count.Venue.InWords}: {tally}, {count.Needs.Rule}.";
+        var summary = $"For league staff only. {bill.Number}, {count.Venue.InWords}: {tally}, {count.Needs.Rule}. {closed}".TrimEnd();
         return [Headings, .. count.Rows.Select(row => Cells(bill, row)), Line(""), Line($"{summary} {CountWords.Doubts(count)}".TrimEnd())];
     }
 

@@ -2,9 +2,9 @@ using CalCities.Collab.Alerts;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.CityActions;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
-using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
 using Microsoft.AspNetCore.Components;
@@ -24,7 +24,7 @@ public sealed partial class CountPage : LiveComponent
     private Watch<LegislatureView>? legislature;
     private Watch<PositionView>? position;
     private Watch<AlertView>? alerts;
-    private IndexWatch<LetterList>? letters;
+    private IndexWatch<CityActionList>? record;
     private IndexWatch<HearingList>? hearings;
     private IndexWatch<ImmutableDictionary<MemberId, MemberRow>>? people;
     private Venue? venue;
@@ -35,7 +35,7 @@ public sealed partial class CountPage : LiveComponent
     [SupplyParameterFromQuery(Name = "at")] private string? At { get; set; }
     [SupplyParameterFromQuery(Name = "after")] private string? After { get; set; }
 
-    [Inject] private LetterQueries Letters { get; set; } = null!;
+    [Inject] private CityActionQueries Actions { get; set; } = null!;
     [Inject] private HearingQueries Hearings { get; set; } = null!;
     [Inject] private MemberQueries Members { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
@@ -48,14 +48,16 @@ public sealed partial class CountPage : LiveComponent
 
     private ImmutableDictionary<MemberId, MemberRow> People => people?.Result ?? [];
 
-    private IEnumerable<HearingRow> Coming => Venue.Coming(new(Id), hearings?.Result?.Rows ?? [], Today);
+    private ImmutableArray<HearingRow> HearingsOfBill => hearings?.Result?.Rows ?? [];
+
+    private PositionFact? League => PositionDecider.GetFact(position?.View ?? PositionView.Nothing) as PositionFact;
 
     private DateOnly Today => California.Day(Clock.GetUtcNow());
 
     /// <summary>The address names the vote to look past, so that the next one still shows when it comes.</summary>
     private bool IsAgain => After is not null && After == CountWords.KeyOf(venue?.VoteOn(bill!.View!));
 
-    private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, Coming)];
+    private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, HearingsOfBill, Clock.GetUtcNow())];
 
     protected override async Task Follow()
     {
@@ -73,13 +75,14 @@ public sealed partial class CountPage : LiveComponent
         legislature = await Watch(LegislatureId.California);
         position = await Watch(PositionId.Of(id));
         alerts = await Watch(AlertId.Of(id));
-        letters = await WatchIndex(LetterQueries.TopicOf(id), "sent", cancel => Letters.SentOn(id, cancel), static (_, all) => all);
+        record = await WatchIndex(CityActionQueries.TopicOf(id), "all", cancel => Actions.On(id, cancel), CityActionList.For);
         hearings = await WatchIndex(HearingQueries.TopicOf(id), "rows", cancel => Hearings.Of(id, cancel), static (_, all) => all);
         people = await WatchIndex(MemberQueries.TopicOfAll, "everyone", Members.Everyone, static (_, all) => all);
         cities = await Cities.All(Gone);
         records = await Records.Of(id.Number!.Years, Legislature, Gone);
         // It stays when the bill moves on, so that whoever is watching sees the result.
-        venue = Venues.Find(one => one.Location == At) ?? Venues[0];
+        var venues = Venue.AllOf(bill!.View!, (await Hearings.Of(id, Gone)).Rows, Clock.GetUtcNow()).ToList();
+        venue = venues.Find(one => one.Location == At) ?? venues[0];
         order.Clear();
         var members = Count()!.Rows.Select(row => row.Person).OfType<Legislator>().ToList();
         var notes = await Task.WhenAll(members.Select(person =>
@@ -92,7 +95,8 @@ public sealed partial class CountPage : LiveComponent
         if (venue is null || bill?.View is not { } view)
             return null;
         var count = VoteCount.Of(view, venue, Legislature, leans?.View ?? CountView.Empty, IsAgain);
-        return new Outreach(letters?.Result?.Rows ?? [], alerts?.View?.Alerts ?? [], People).AddTo(count, Legislature, cities);
+        var outreach = new Outreach(record?.Result ?? CityActionList.Empty, alerts?.View?.Alerts ?? [], People, League);
+        return outreach.AddTo(count, view, Legislature, cities, Clock.GetUtcNow());
     }
 
     /// <summary>The undecided first, as of the page's opening: a row must not move away when its lean is set.</summary>
@@ -104,11 +108,14 @@ public sealed partial class CountPage : LiveComponent
         return count.Rows.OrderBy(row => order[row.Key]);
     }
 
-    private Refusal? Obstacle(BillView view) => AlertDecider.Validate(
-        BillDecider.GetFact(view) as BillFact, PositionDecider.GetFact(position?.View ?? PositionView.Nothing) as PositionFact);
+    /// <summary>Why cities can't be asked to call about this vote; null if they can.</summary>
+    private string? Obstacle(BillView view) => AlertDecider.Validate(BillDecider.GetFact(view) as BillFact, League)?.Sentence
+        ?? (IsAgain ? null : CountWords.WhyClosed(venue!, view, HearingsOfBill, Clock.GetUtcNow()));
 
-    private DateOnly? VoteDay(VoteCount count) =>
-        count.Result?.Date ?? Coming.FirstOrDefault(row => row.Hearing.Committee == count.Venue.Location)?.Hearing.Day;
+    private HearingRow? NextHearing(VoteCount count) =>
+        Venue.Coming(new(Id), HearingsOfBill, Today).FirstOrDefault(row => row.Hearing.Committee == count.Venue.Location);
+
+    private DateOnly? VoteDay(VoteCount count) => count.Result?.Date ?? NextHearing(count)?.Hearing.Day;
 
     private VotingRecord RecordOf(CountRow row) =>
         row.Person is { } one ? records.GetValueOrDefault(one.Id, VotingRecord.None) : VotingRecord.None;

@@ -1,5 +1,6 @@
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
@@ -24,6 +25,12 @@ internal static class CountWords
     /// <summary>"Failed 4 to 3".</summary>
     public static string Of(RollCall vote) => FormattableString.Invariant(
         $"{vote.Passed switch { true => "Passed", false => "Failed", null => "Voted" }} {vote.Ayes} to {vote.Noes}");
+
+    /// <summary>Why this body has no vote ahead, though the Legislature's record may not say so yet. Null if it has.</summary>
+    public static string? WhyClosed(Venue venue, BillView bill, IEnumerable<HearingRow> hearings, DateTimeOffset now) =>
+        BillOutlook.Of(bill, hearings, LegislativeCalendar.Empty, now) is var outlook && outlook.IsAheadIn(venue.Location)
+            ? null
+            : $"{outlook.Status.Words}. No vote is ahead here.";
 
     /// <summary>Names a vote in an address.</summary>
     public static string? KeyOf(RollCall? vote) =>

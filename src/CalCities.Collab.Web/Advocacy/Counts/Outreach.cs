@@ -1,59 +1,45 @@
 using CalCities.Collab.Alerts;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.CityActions;
 using CalCities.Collab.Legislators;
-using CalCities.Collab.Letters;
+using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Counts;
 
-/// <summary>Which cities have written on a bill, and which have called whom.</summary>
-internal sealed class Outreach
+/// <summary>Adds to a count which cities have written on the bill, and which have called whom about this vote.</summary>
+internal sealed record Outreach(
+    CityActionList Record, ImmutableArray<Alert> Alerts, IReadOnlyDictionary<MemberId, MemberRow> People, PositionFact? League)
 {
-    private readonly HashSet<CityId> wrote;
-    private readonly HashSet<(CityId, LegislatorId?)> called = [];
-    private readonly HashSet<(CityId, LegislatorId)> asked = [];
-    private readonly ILookup<LegislatorId, CallReport> heard;
-
-    /// <summary>A letter for a city's own, different position is no letter for the league's.</summary>
-    public Outreach(IEnumerable<LetterRow> sent, ImmutableArray<Alert> alerts, IReadOnlyDictionary<MemberId, MemberRow> people)
+    public VoteCount AddTo(VoteCount count, BillView bill, Legislature legislature, ImmutableArray<CityRow> cities, DateTimeOffset now)
     {
-        wrote = [.. sent.Where(letter => !letter.IsOwn).Select(letter => letter.City)];
-        heard = alerts.SelectMany(alert => alert.Reports).ToLookup(report => report.Legislator);
-        foreach (var alert in alerts)
-        {
-            var reports = alert.Reports.ToLookup(report => report.Member);
-            foreach (var member in alert.Members)
-            {
-                if (people.GetValueOrDefault(member.Member)?.Home is { } city)
-                    Take(alert, member, city, [.. reports[member.Member]]);
-            }
-        }
-    }
-
-    public CityEffort Of(CityRow city, LegislatorId legislator) => new(city, wrote.Contains(city.City),
-        called.Contains((city.City, legislator)) || called.Contains((city.City, null)), asked.Contains((city.City, legislator)));
-
-    /// <summary>The count with each member's cities, and with what their callers heard.</summary>
-    public VoteCount AddTo(VoteCount count, Legislature legislature, ImmutableArray<CityRow> cities)
-    {
+        var wrote = Record.Wrote(League, bill.Prints);
+        var calls = Record.Contacts(League, bill.Prints).Where(call => IsAbout(count, bill, call)).ToLookup(call => call.City);
+        var heard = Alerts.SelectMany(alert => alert.Reports).ToLookup(report => report.Legislator);
+        var asked = (from alert in Alerts
+                     where alert.End is null && alert.Due > now && alert.Request.Body == count.Venue.Location
+                     from member in alert.Members
+                     from target in member.Calls ?? []
+                     select (People.GetValueOrDefault(member.Member)?.Home, target.Legislator)).ToHashSet();
         return count with { Rows = [.. count.Rows.Select(row => row.Person is { } person ? WithCities(row, person) : row)] };
 
         CountRow WithCities(CountRow row, Legislator person) => row with
         {
-            Cities = [.. MemberCities.Of(person, legislature, cities).Select(city => Of(city, person.Id))],
+            Cities = [.. MemberCities.Of(person, legislature, cities).Select(city => Effort(city, person.Id))],
             Reports = [.. heard[person.Id]],
         };
+
+        CityEffort Effort(CityRow city, LegislatorId legislator) => new(city, wrote.Contains(city.City),
+            calls[city.City].Any(call => call.Legislators.IsEmpty || call.Legislators.Contains(legislator)),
+            asked.Contains((city.City, legislator)));
     }
 
-    private void Take(Alert alert, AskedMember member, CityId city, List<CallReport> reports)
+    /// <summary>A call about a committee's vote is none about the floor's, or about a second vote.</summary>
+    private static bool IsAbout(VoteCount count, BillView bill, CityAction call)
     {
-        var answer = alert.AnswerOf(member.Member);
-        if (answer == AlertAnswer.LetterSent)
-            wrote.Add(city);
-        if (alert.End is null)
-            asked.UnionWith((member.Calls ?? []).Select(target => (city, target.Legislator)));
-        called.UnionWith(reports.Select(report => (city, (LegislatorId?)report.Legislator)));
-        // An answer that names nobody counts for all whom they were asked to call, or else for all of the city's legislators.
-        if (answer is AlertAnswer.Called or AlertAnswer.Met && reports.Count == 0)
-            called.UnionWith(member.Calls?.Select(target => (city, (LegislatorId?)target.Legislator)) ?? [(city, null)]);
+        if (call.Body is not null)
+            return call.Body == count.Venue.Location && !(call.On <= count.Earlier?.Date);
+        var votes = bill.RollCalls.Where(vote => vote.Kind == RollCallKind.OnTheBill && !(vote.Date >= count.Result?.Date));
+        return votes.All(vote => vote.Date < call.On);
     }
 }

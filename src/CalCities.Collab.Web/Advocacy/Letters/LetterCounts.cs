@@ -1,6 +1,4 @@
-using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
-using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Letters;
 
@@ -14,14 +12,9 @@ public sealed record LetterCount(string Place, int Sent, int Members)
 /// <summary>Cities that sent letters on a bill, however many each: of all member cities, by division and by county.</summary>
 internal sealed record LetterCounts(LetterCount All, ImmutableArray<LetterCount> ByDivision, ImmutableArray<LetterCount> ByCounty)
 {
-    /// <summary>Whether a letter that was sent asks for what the league asks now, of the bill as it is now. League: its position in force; where it has none, any counts.</summary>
-    public static bool Holds(LetterRow sent, PositionFact? league, ImmutableArray<BillPrint> prints) =>
-        (league?.Words.Position is null || league.AsksAs(new(sent.Position, sent.Condition, ""))) && !PositionFact.IsReplacedSince(California.EndOf(sent.On!.Value), prints);
-
     /// <summary>Cities: all that the hub knows; only members are counted.</summary>
-    public static LetterCounts Of(IEnumerable<LetterRow> sent, IEnumerable<CityRow> cities)
+    public static LetterCounts Of(IReadOnlySet<CityId> wrote, IEnumerable<CityRow> cities)
     {
-        var wrote = sent.Select(row => row.City).ToHashSet();
         var members = cities.Where(city => city.IsMember).ToArray();
         return new(Count("", members), By(city => city.Division.Value), By(city => city.County));
 

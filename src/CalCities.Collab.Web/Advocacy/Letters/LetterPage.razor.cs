@@ -39,6 +39,9 @@ public sealed partial class LetterPage : LiveComponent
     private Watch<LegislativeCalendar>? calendar;
     private (Letter? Of, IReadOnlyDictionary<string, string> Values) known = (null, ImmutableDictionary<string, string>.Empty);
     private DateOnly? day;
+
+    /// <summary>The legislative platform that the city's last letter cited, if it cited one.</summary>
+    private Authority? platform;
     private bool looked;
 
     [Parameter, EditorRequired] public required string Bill { get; set; }
@@ -47,6 +50,7 @@ public sealed partial class LetterPage : LiveComponent
 
     [Inject] private HearingQueries Hearings { get; set; } = null!;
     [Inject] private BillListQueries Lists { get; set; } = null!;
+    [Inject] private LetterQueries Letters { get; set; } = null!;
     [Inject] private LiveTopics Views { get; set; } = null!;
 
     private CityLettersId Id => CityLettersId.Of(new(City), new(Bill));
@@ -100,10 +104,35 @@ public sealed partial class LetterPage : LiveComponent
             if (StationeryId.Of(Id.City).Stream.IsWellFormed())
                 stationery = await Watch(StationeryId.Of(Id.City));
             bill = await Watch(Id.Bill);
+            if (!looked && MayWrite && Letter is { Stage: LetterStage.Draft, Authority: null, IsOfLeague: false })
+                platform = await LastPlatform();
         }
 
         looked = true;
     }
+
+    private async Task<Authority?> LastPlatform()
+    {
+        if ((await Letters.SentBy(Id.City, Gone)).Rows is not [var last, ..])
+            return null;
+        var sent = await Views.Read(CityLettersId.Of(last.City, last.Bill), letters!.Viewer!, Gone);
+        return sent.View?.Find(last.Letter)?.Authority is { Kind: AuthorityKind.Platform } authority ? authority : null;
+    }
+
+    private async Task UsePlatform(Authority authority)
+    {
+        await LastTyped();
+        if (!await Send(new LetterCommand.Authorise(Letter!.Id, authority), "The letter cites your platform."))
+            return;
+        foreach (var field in new[] { ByField, DayField })
+        {
+            typed.Remove(field);
+            await fields!.Drop(field);
+        }
+    }
+
+    /// <summary>Whether the draft only waits for the league's word on a new text.</summary>
+    private static bool IsWaiting(Refusal why) => why == LetterRefusals.Stale || why == LetterRefusals.Replaced;
 
     /// <summary>Whether the letter cites a text that the bill no longer has.</summary>
     private bool IsOutdated(LetterStage.Finished finished) => Measure.Prints.TakeWhile(print => print.Id != finished.Cites.Print).Any(print => print.IsNewText);

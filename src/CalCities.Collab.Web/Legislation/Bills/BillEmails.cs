@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 /// <param name="subjectType">One of the types of stream whose key is a bill's id.</param>
 internal sealed class BillEmails(LiveTopics topics, string subjectType) : INoticeEmails
 {
-    public static readonly string[] SubjectTypes = [SubjectId.Bill, "referral", "alert"];
+    public static readonly string[] SubjectTypes = [SubjectId.Bill, "referral"];
 
     public string SubjectType => subjectType;
 

@@ -53,7 +53,8 @@ internal sealed record QueueContents(
     /// <summary>A correction or a withdrawal always keeps its own row.</summary>
     private static bool Replaces(ToDo toDo, InboxRow row) =>
         toDo.Replaces.Contains(row.Type) && row is { IsReplacement: false, IsWithdrawal: false }
-        && PathOf(toDo.Address).StartsWithSegments(PathOf(row.Notice.Address), StringComparison.Ordinal);
+        && (row.Notice.Subject.Key == toDo.Bill?.Value
+            || PathOf(toDo.Address).StartsWithSegments(PathOf(row.Notice.Address), StringComparison.Ordinal));
 
     private static PathString PathOf(string address) => new(address.Split('?', '#')[0]);
 

@@ -18,7 +18,7 @@ public sealed record ToDo(string Key, string Title, string Details, string Actio
     /// <summary>The bill whose position is shown beside it.</summary>
     public BillId? Bill { get; init; }
 
-    /// <summary>In the inbox it takes the place of the notices of these types that lead to the same page.</summary>
+    /// <summary>In the inbox it takes the place of the notices of these types that are about its bill or lead to its page.</summary>
     public IReadOnlyList<NoticeType> Replaces { get; init; } = [];
 
     /// <summary>It asks for nothing, and is only worth a look.</summary>

@@ -118,7 +118,7 @@ public sealed class AlertDeciderTests
         Assert.Equal([new PolicyCommand<AlertCommand>(AlertId.Of(Ab831).Stream, new AlertCommand.Review(false))], After(isReplacement: true));
         Assert.Empty(After(isReplacement: false));
 
-        static IEnumerable<PolicyCommand<AlertCommand>> After(bool isReplacement) => ReviewWhenReplaced.When(new(Ab831.Stream, 1, 1, new("c"), 0, new(null, "import"), By.Start,
+        static IEnumerable<PolicyCommand<AlertCommand>> After(bool isReplacement) => ReviewWhenBillMoves.When(new(Ab831.Stream, 1, 1, new("c"), 0, new(null, "import"), By.Start,
             new BillEvent.Printed(SomeBills.Observed.Versions!.Value[0]) { IsReplacement = isReplacement }));
     }
 

@@ -19,6 +19,8 @@ public sealed class CallRulesTests
     private static readonly PositionFact Support = new("AB 9", new(Position.Support, "", ""), GroupId.Board, "");
     private static readonly AlertCommand.ReportCall Report = new(1, Primero.Legislator, Heard.Undecided, "Worried about the cost.");
 
+    private static readonly string TooManyPoints = new('a', CallRules.MaxPointsLength + 1);
+
     private static readonly AlertCommand.Call Ask = new("Ask for a yes.", By.Start.AddDays(3), ["Cities"],
         [new(new("davis"), "") { Calls = [Primero] }, new(new("merced"), "") { Calls = [Segundo] }])
     { Script = new("CX10", "Housing", " One.\r\n\r\nTwo. ") };
@@ -92,14 +94,14 @@ public sealed class CallRulesTests
     }
 
     [Fact]
-    public void Calls_need_a_legislator_for_each_and_talking_points_which_staff_can_correct()
+    public void Calls_need_a_legislator_for_each_and_staff_can_correct_their_talking_points()
     {
         var reworded = Asked.When(new AlertCommand.Reword(1, "Ask for an aye.", "Three."), Staff).After.State.Alerts[0];
 
         Assert.Equal(("Ask for an aye.", "Three."), (reworded.Ask, reworded.Script!.Points));
         Asked.When(new AlertCommand.Reword(1, "Ask.", "Three."), Davis).ThenRefused(AlertRefusals.OnlyStaff);
         Ready.When(Ask with { Members = [new(new("davis"), "")] }, Staff).ThenRefused(AlertRefusals.NobodyToCall);
-        Ready.When(Ask with { Script = Ask.Script! with { Points = " " } }, Staff).ThenRefused(AlertRefusals.BadPoints);
+        Ready.When(Ask with { Script = Ask.Script! with { Points = TooManyPoints } }, Staff).ThenRefused(AlertRefusals.BadPoints);
         Ready.KnowingNow(PositionId.Of(Bill).Stream, Support with { OnBallot = "Proposition 1" }).When(Ask, Staff)
             .ThenRefused(AlertRefusals.OnBallot);
     }
@@ -121,13 +123,13 @@ public sealed class CallRulesTests
     }
 
     [Fact]
-    public void Rewording_needs_an_open_alert_a_request_and_talking_points()
+    public void Rewording_needs_an_open_alert_a_request_and_talking_points_that_fit()
     {
         var reword = new AlertCommand.Reword(1, "Ask for an aye.", "Three.");
 
         Noted(Asked, Vote).When(reword, Staff).ThenRefused(AlertRefusals.NotOpen);
         Asked.When(reword with { Ask = " " }, Staff).ThenRefused(AlertRefusals.BadAsk);
-        Asked.When(reword with { Points = " " }, Staff).ThenRefused(AlertRefusals.BadPoints);
+        Asked.When(reword with { Points = TooManyPoints }, Staff).ThenRefused(AlertRefusals.BadPoints);
     }
 
     [Fact]

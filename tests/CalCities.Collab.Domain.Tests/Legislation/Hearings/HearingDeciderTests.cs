@@ -218,7 +218,7 @@ public sealed class HearingDeciderTests
         Assert.Equal(Trees, told.State.UpNow!.Bill);
         told.When(new HearingCommand.Confirm(1), Mayor).ThenRefused(HearingRefusals.OnlyStaff);
         told.When(new HearingCommand.Confirm(2), Staff).ThenRefused(HearingRefusals.NoSuchEntry);
-        told.When(new HearingCommand.Confirm(1), Staff).ThenRecorded(new HearingEvent.Confirmed(1, Line)).When(new HearingCommand.Confirm(1), Staff).ThenNothing();
+        told.When(new HearingCommand.Confirm(1), Staff).ThenRecorded(new HearingEvent.Confirmed(1, Line) { Bill = Trees }).When(new HearingCommand.Confirm(1), Staff).ThenNothing();
         Open.When(new HearingCommand.Report(Trees, up), Staff).ThenRecorded(new HearingEvent.Reported(1, Trees, up, true, Line));
     }
 
@@ -228,7 +228,7 @@ public sealed class HearingDeciderTests
         var told = Open.Do(Mayor, Report(Trees, MomentKind.RollOpened));
 
         told.When(Report(Trees, MomentKind.RollOpened), Other).ThenNothing();
-        told.When(Report(Trees, MomentKind.RollOpened), Staff).ThenRecorded(new HearingEvent.Confirmed(1, Line)).When(Report(Trees, MomentKind.RollOpened), Staff).ThenNothing();
+        told.When(Report(Trees, MomentKind.RollOpened), Staff).ThenRecorded(new HearingEvent.Confirmed(1, Line) { Bill = Trees }).When(Report(Trees, MomentKind.RollOpened), Staff).ThenNothing();
     }
 
     [Fact]

@@ -93,8 +93,8 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         var page = Render<TodayPage>();
 
         await Shows(page, ".queue li .small.muted", "▼ Oppose Letter to Assembly Local Government due tomorrow, 5:00 p.m.");
-        await Shows(page, ".queue li a.btn", "Draft letter: AB 9001: Street trees: grants");
-        Assert.Equal($"/letters/{Bill}?to=Committee%3ACX15", page.Find(".queue li a.btn").GetAttribute("href"));
+        await Shows(page, ".queue li a.btn", "Write letter: AB 9001: Street trees: grants");
+        Assert.Equal($"/letters/{Bill}/write?to=CX15", page.Find(".queue li a.btn").GetAttribute("href"));
         await Send(davis, new LetterCommand.Begin(Committee, "City of Davis"));
         await Shows(page, ".queue li a.btn", "Continue letter: AB 9001: Street trees: grants");
 
@@ -136,12 +136,12 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Hear(Bill);
         await SignIn(davis);
         var card = NeedsYou();
-        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Write letter: AB 9001: Street trees: grants");
         // The Legislature's sources call a committee differently.
         await Send(davis, new LetterCommand.Begin(Committee with { Name = "Assembly Committee on Local Government" }, "City of Davis"));
         await Queues(card, "li a.btn", "Continue letter: AB 9001: Street trees: grants");
         await Position(Voting.Position.Support);
-        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Write letter: AB 9001: Street trees: grants");
 
         foreach (var command in new LetterCommand[]
                  {
@@ -151,7 +151,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
             await Send(davis, command);
         await Shows(card, "li a.btn");
         await Position(Voting.Position.Concerns);
-        await Queues(card, "li a.btn", "Draft letter: AB 9001: Street trees: grants");
+        await Queues(card, "li a.btn", "Write letter: AB 9001: Street trees: grants");
 
         await Send(davis, new LetterCommand.StandApart(new(Voting.Position.Neutral, "", ""), new(AuthorityKind.Council, new(2025, 3, 4))));
         await Shows(card, "li a.btn");
@@ -214,7 +214,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         }));
         await SignIn(davis);
 
-        await Shows(Open("davis"), ".stale p", LetterRefusals.Stale.Sentence);
+        await Shows(Open("davis"), ".stale p", $"{LetterRefusals.Stale.Sentence} Your draft is kept.");
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.CityActions;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
@@ -135,7 +136,7 @@ public sealed class LetterPaperTests : BunitContext
     {
         CityRow[] cities = [City("davis", "Yolo", "sacramento-valley"), City("woodland", "Yolo", "sacramento-valley"), City("ojai", "Ventura", "channel-counties"), City("torrance", "Los Angeles", "los-angeles-county") with { IsMember = false }];
 
-        var counts = LetterCounts.Of([Sent("davis", 1), Sent("davis", 2), Sent("torrance", 1)], cities);
+        var counts = LetterCounts.Of(new CityActionList([Sent("davis"), Sent("davis"), Sent("torrance")]).Wrote(null, []), cities);
 
         Assert.Equal((1, 3), (counts.All.Sent, counts.All.Members));
         Assert.Equal([new("channel-counties", 0, 1), new("sacramento-valley", 1, 2)], counts.ByDivision);
@@ -146,20 +147,20 @@ public sealed class LetterPaperTests : BunitContext
     [Fact]
     public void Only_letters_for_the_position_in_force_on_what_the_bill_is_about_now_are_counted()
     {
-        var sent = Sent("davis", 1);
+        var sent = Sent("davis");
         BillPrint before = new("a", 99, new(2025, 2, 19), "Introduced", "Gaming.", Day(1)), gutted = new("b", 98, new(2025, 7, 21), "Amended", "Street trees.", Day(21));
 
-        Assert.True(LetterCounts.Holds(sent, League(Position.Oppose), [before]));
-        Assert.True(LetterCounts.Holds(sent, null, [before]));
-        Assert.False(LetterCounts.Holds(sent, League(Position.Support), [before]));
-        Assert.False(LetterCounts.Holds(sent, League(Position.Oppose), [gutted, before]));
-        Assert.True(LetterCounts.Holds(sent with { On = new(2025, 7, 22) }, League(Position.Oppose), [gutted, before]));
+        Assert.True(sent.Holds(League(Position.Oppose), [before]));
+        Assert.True(sent.Holds(null, [before]));
+        Assert.False(sent.Holds(League(Position.Support), [before]));
+        Assert.False(sent.Holds(League(Position.Oppose), [gutted, before]));
+        Assert.True((sent with { On = new(2025, 7, 22) }).Holds(League(Position.Oppose), [gutted, before]));
 
         // Another condition asks for something else; what the league sponsors a city supports.
-        var conditional = sent with { Position = Position.SupportIfAmended, Condition = "fees stay" };
-        Assert.True(LetterCounts.Holds(conditional, League(Position.SupportIfAmended, "fees stay"), [before]));
-        Assert.False(LetterCounts.Holds(conditional, League(Position.SupportIfAmended, "local control stays"), [before]));
-        Assert.True(LetterCounts.Holds(sent with { Position = Position.Support }, League(Position.Sponsor), [before]));
+        var conditional = sent with { Words = new(Position.SupportIfAmended, "fees stay", "") };
+        Assert.True(conditional.Holds(League(Position.SupportIfAmended, "fees stay"), [before]));
+        Assert.False(conditional.Holds(League(Position.SupportIfAmended, "local control stays"), [before]));
+        Assert.True((sent with { Words = new(Position.Support, "", "") }).Holds(League(Position.Sponsor), [before]));
 
         static PositionFact League(Position position, string condition = "") => new("AB 831", new(position, condition, ""), null, "a");
         static DateTimeOffset Day(int day) => new(2025, 7, day, 20, 0, 0, TimeSpan.Zero);
@@ -175,8 +176,8 @@ public sealed class LetterPaperTests : BunitContext
 
     private static CityRow City(string slug, string county, string division) => new(new(slug), slug, county, new(division), true, 5);
 
-    private static LetterRow Sent(string city, int letter) =>
-        new(new(city), city, "", new(""), new("202520260AB831"), "AB 831", letter, Position.Oppose, "", false, AddresseeKind.Floor, "Senate", LetterProgress.Sent, new(2025, 7, 20), "Mayor");
+    private static CityAction Sent(string city) =>
+        new(new(city), new("202520260AB831"), CityActionKind.Letter, new(2025, 7, 20), new(Position.Oppose, "", ""));
 
     private static string WordsOf(byte[] word)
     {

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using CalCities.Collab.Alerts;
+using CalCities.Collab.CityActions;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Api.V1;
@@ -10,16 +11,26 @@ internal static class AlertsApi
     public static void MapAlertsOfApi(this RouteGroupBuilder v1)
     {
         v1.MapGet("/alerts", List).Produces<PageAnswer<AlertRowAnswer>>().WithTags("Alerts").WithSummary("What you are asked to do")
-            .WithDescription("Open alerts that you have not answered, the soonest due first. All on one page.");
+            .WithDescription("Open alerts that neither you nor a letter of your city has answered, the soonest due first. "
+                + "All on one page.");
         v1.MapGet("/alerts/{id}", One).ProducesVersioned<AlertsAnswer>().WithTags("Alerts").WithSummary("The alerts on a measure")
             .WithDescription("By the bill's id. League staff get all, with every answer and an ETag; others those that ask them.");
     }
 
-    private static async Task<IResult> List(HttpContext http, AlertQueries alerts, TimeProvider clock)
+    private static async Task<IResult> List(
+        HttpContext http, AlertQueries alerts, CityActionQueries actions, LiveTopics topics, TimeProvider clock)
     {
-        var asked = await alerts.Of(AskingProgram.ViewerOf(http).Member, clock.GetUtcNow(), http.RequestAborted);
-        return TypedResults.Ok(new PageAnswer<AlertRowAnswer>(
-            [.. asked.Rows.Select(row => new AlertRowAnswer(row.Bill.Value, row.Alert, row.Number, row.Ask, row.Due))], null));
+        var (viewer, cancel) = (AskingProgram.ViewerOf(http), http.RequestAborted);
+        var sent = viewer.Profile.Home is { } city ? await actions.LettersOf(city, cancel) : CityActionList.Empty;
+        List<AlertRowAnswer> open = [];
+        foreach (var row in (await alerts.Of(viewer.Member, clock.GetUtcNow(), cancel)).Rows)
+        {
+            var prints = (await topics.Read(row.Request.Bill, viewer, cancel)).View?.Prints ?? [];
+            if (sent.LetterFor(row.Request, viewer.Profile.Home, prints) is null)
+                open.Add(new(row.Request.Bill.Value, row.Alert, row.Number, row.Ask, row.Due));
+        }
+
+        return TypedResults.Ok(new PageAnswer<AlertRowAnswer>([.. open], null));
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id)

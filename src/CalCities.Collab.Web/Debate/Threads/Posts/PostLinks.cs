@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using CalCities.Collab.BillNumbers;
 
@@ -7,7 +8,7 @@ namespace CalCities.Collab.Threads;
 /// <param name="Number">The post's own. It can only mean those before it.</param>
 /// <param name="Year">Bill numbers start over with each session, so they are read as of this year.</param>
 /// <param name="WrittenIn">A later year, as in "SB 79 from 2030", says when a law applies, and not which bill is meant.</param>
-internal sealed record PostLinks(ThreadId Thread, int Number, int Year, int WrittenIn)
+internal sealed partial record PostLinks(ThreadId Thread, int Number, int Year, int WrittenIn)
 {
     /// <summary>Enough for an author and a year that are set in italics.</summary>
     private const int MaxNodesAfter = 4;
@@ -48,6 +49,15 @@ internal sealed record PostLinks(ThreadId Thread, int Number, int Year, int Writ
             select (bill.Start, bill.Length, Link(root, address, ("target", "_top"), ("data-bill", ""))));
         Wrap(root, text => PostNumbers(root, text.Data));
     }
+
+    public static void LinkPhones(IElement root) => Wrap(root, text =>
+        from Match phone in PhoneNumber().Matches(text.Data)
+        select (phone.Index, phone.Length, Link(root, $"tel:+1{string.Concat(phone.Value.Where(char.IsAsciiDigit))}")));
+
+    /// <summary>"(916) 555-0104", "916-555-0104" or "916.555.0104".</summary>
+    [GeneratedRegex(@"(?<![0-9])(?:\([2-9][0-9]{2}\) ?|[2-9][0-9]{2}[-. ])[0-9]{3}[-. ][0-9]{4}(?![0-9])", RegexOptions.CultureInvariant,
+        Timeout.Infinite)]
+    private static partial Regex PhoneNumber();
 
     /// <summary>The year of "**SB 329** (2019)" stands outside the bold words.</summary>
     private static string TextAfter(INode node)

@@ -24,6 +24,8 @@ internal static class PostText
     /// <summary>The same for the paragraphs of an edition.</summary>
     private static readonly Memo<string, string> KnownArticles = new();
 
+    private static readonly Memo<string, string> KnownRequests = new();
+
     /// <summary>The words for a page to render.</summary>
     internal static MarkupString Of(Revision text, PostLinks? links = null) =>
         new(Known.Get(text, links, with => $"<div class=\"words\">{Html(text.Body, text.Mentions, links: with)}</div>"));
@@ -32,8 +34,12 @@ internal static class PostText
     internal static MarkupString OfArticle(string body) =>
         new(KnownArticles.Get(body, static body => Html(body, [], isArticle: true)));
 
+    /// <summary>What staff ask of members: as a post, and its phone numbers can be tapped.</summary>
+    internal static MarkupString OfRequest(string body) => new(KnownRequests.Get(body, static body => Html(body, [], dials: true)));
+
     /// <summary>Safe HTML of a post's Markdown. What can't be read as Markdown within the limits is shown as it was typed.</summary>
-    internal static string Html(string body, ImmutableArray<Mention> mentions, bool isArticle = false, PostLinks? links = null)
+    internal static string Html(
+        string body, ImmutableArray<Mention> mentions, bool isArticle = false, PostLinks? links = null, bool dials = false)
     {
         try
         {
@@ -59,6 +65,8 @@ internal static class PostText
                 WrapTables(safe, root);
                 PostLinks.MarkMentions(root, mentions, asLinks: links is not null);
                 links?.LinkNumbers(root);
+                if (dials)
+                    PostLinks.LinkPhones(root);
                 return root.InnerHtml;
             }
         }

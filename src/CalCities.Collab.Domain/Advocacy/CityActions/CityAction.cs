@@ -1,0 +1,113 @@
+using CalCities.Collab.Alerts;
+using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.CityActions;
+
+public enum CityActionKind
+{
+    Letter = 0,
+    Call = 1,
+    Meeting = 2,
+}
+
+/// <summary>One thing that a city did on a bill. Alerts, letters, counts and the league's year all read these.</summary>
+/// <param name="Words">The position that it spoke for.</param>
+public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, DateOnly On, MotionWords Words)
+{
+    /// <summary>Whose decision it was about, as in <see cref="CityRequest.Body"/>. Null where its alert named nobody.</summary>
+    public string? Body { get; init; }
+
+    /// <summary>Who got a letter, as in a sentence. Null where that isn't known.</summary>
+    public string? To { get; init; }
+
+    /// <summary>Its number among the city's letters on the bill. Null for one that was not written in the hub.</summary>
+    public int? Letter { get; init; }
+
+    /// <summary>It spoke for the city's own position, not the league's.</summary>
+    public bool IsOwn { get; init; }
+
+    /// <summary>Whom they called or met. Empty means the city's own legislators.</summary>
+    public ImmutableArray<LegislatorId> Legislators { get; init; } = [];
+
+    /// <summary>The letters that a city has marked as sent.</summary>
+    public static IEnumerable<CityAction> Of(CityLetters letters) =>
+        from letter in letters.Letters
+        let sent = letter.Stage as LetterStage.Sent
+        where sent is not null && letters.Id.City != CityLettersId.League
+        select new CityAction(letters.Id.City, letters.Id.Bill, CityActionKind.Letter, sent.On, letter.Words)
+        {
+            Body = letter.To.Body(),
+            To = letter.To.InSentence(),
+            Letter = letter.Id,
+            IsOwn = letter.IsOwn,
+        };
+
+    /// <summary>What one member has told an alert that they did.</summary>
+    public static IEnumerable<CityAction> Of(Alert alert, MemberId member)
+    {
+        var calls = alert.Reports.Where(report => report.Member == member && report.City is not null).ToList();
+        foreach (var call in calls)
+            yield return New(CityActionKind.Call, call.City!.Value, call.At) with { Legislators = [call.Legislator] };
+        if (alert.Answers.GetValueOrDefault(member.Value) is not { City: { } city } answer)
+            yield break;
+        ImmutableArray<LegislatorId> targets = [.. alert.TargetsOf(member).Select(target => target.Legislator)];
+        if (answer.Done == AlertAnswer.LetterSent)
+            yield return New(CityActionKind.Letter, city, answer.At) with { To = alert.Letter?.To };
+        else if (answer.Done == AlertAnswer.Met)
+            yield return New(CityActionKind.Meeting, city, answer.At) with { Legislators = targets };
+        else if (answer.Done == AlertAnswer.Called && calls.Count == 0)
+            yield return New(CityActionKind.Call, city, answer.At) with { Legislators = targets };
+
+        CityAction New(CityActionKind kind, CityId of, DateTimeOffset at) =>
+            new(of, alert.Request.Bill, kind, California.Day(at), alert.Words) { Body = alert.Request.Body };
+    }
+
+    /// <summary>A letter counts once, though several officials told an alert of it, or one told it and marked it as sent.</summary>
+    public static ImmutableArray<CityAction> WithoutRepeats(IEnumerable<CityAction> actions)
+    {
+        var kept = ImmutableArray.CreateBuilder<CityAction>();
+        foreach (var ofCity in actions.GroupBy(action => (action.City, action.Bill)))
+        {
+            List<CityAction> letters = [];
+            foreach (var action in ofCity.OrderBy(one => (one.Letter is null, one.Body is null, one.On)))
+            {
+                if (action is { Kind: CityActionKind.Letter, Letter: null } && letters.Exists(action.MayBe))
+                    continue;
+                if (action.Kind == CityActionKind.Letter)
+                    letters.Add(action);
+                kept.Add(action);
+            }
+        }
+
+        return [.. kept.OrderByDescending(action => action.On)];
+    }
+
+    /// <summary>Whether it asks what the league asks now, of the bill as it is now. Where the league has no position, any does.</summary>
+    public bool Holds(PositionFact? league, ImmutableArray<BillPrint> prints) =>
+        (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
+
+    /// <summary>Whether it is the letter that a request asks for. A call is each official's own, so it answers nothing for others.</summary>
+    public bool Answers(CityRequest request, ImmutableArray<BillPrint> prints)
+    {
+        if (Kind != CityActionKind.Letter || request.Kind == RequestKind.Call || Bill != request.Bill)
+            return false;
+        if (!SaysTheSame(Words, request.Words) || !IsOnPresentSubject(prints))
+            return false;
+        return Body is null || request.Body is null ? On >= California.Day(request.Since) : Body == request.Body;
+    }
+
+    private static bool SaysTheSame(MotionWords one, MotionWords other) =>
+        (PositionFact.Shared(one).Position, one.Condition) == (PositionFact.Shared(other).Position, other.Condition);
+
+    private bool IsOnPresentSubject(ImmutableArray<BillPrint> prints) => !PositionFact.IsReplacedSince(California.EndOf(On), prints);
+
+    /// <summary>An answer that names no recipient is taken for a letter of the same two weeks.</summary>
+    private bool MayBe(CityAction letter) =>
+        SaysTheSame(Words, letter.Words) && (Body is null ? Math.Abs(On.DayNumber - letter.On.DayNumber) <= 14 : Body == letter.Body);
+}

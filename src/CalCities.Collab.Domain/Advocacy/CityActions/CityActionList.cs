@@ -1,0 +1,47 @@
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Positions;
+
+namespace CalCities.Collab.CityActions;
+
+/// <summary>What cities did on one bill, or what one city did, the latest first.</summary>
+public sealed record CityActionList(ImmutableArray<CityAction> Rows)
+{
+    public static CityActionList Empty { get; } = new([]);
+
+    /// <summary>Letters are open to every member. Calls are not, since they would tell whom the league thinks undecided.</summary>
+    public static CityActionList For(Viewer viewer, CityActionList all) => AlertRights.MayCall(viewer.Profile)
+        ? all
+        : new(all.Rows.RemoveAll(action => action.Kind != CityActionKind.Letter));
+
+    public IEnumerable<CityAction> Letters() => Rows.Where(action => action.Kind == CityActionKind.Letter);
+
+    /// <summary>The cities whose letter counts for the league's position.</summary>
+    public IReadOnlySet<CityId> Wrote(PositionFact? league, ImmutableArray<BillPrint> prints) =>
+        Letters().Where(letter => letter.Holds(league, prints)).Select(letter => letter.City).ToHashSet();
+
+    /// <summary>The calls and meetings that count for the league's position.</summary>
+    public IEnumerable<CityAction> Contacts(PositionFact? league, ImmutableArray<BillPrint> prints) =>
+        Rows.Where(action => action.Kind != CityActionKind.Letter && action.Holds(league, prints));
+
+    /// <summary>Whether this body has the city's letter for the position that the city holds.</summary>
+    public bool HasSent(CityId city, string body, PositionFact? held, ImmutableArray<BillPrint> prints) =>
+        Letters().Any(letter => letter.City == city && letter.Body == body && letter.Holds(held, prints));
+
+    /// <summary>The letter after which a city is no longer asked. It may speak for the city's own position.</summary>
+    public CityAction? LetterFor(CityRequest request, CityId? city, ImmutableArray<BillPrint> prints) =>
+        Rows.FirstOrDefault(one => one.City == city && one.Answers(one.IsOwn ? request with { Words = one.Words } : request, prints));
+
+    /// <summary>The alert as staff count it: a city's letter answers it for each of its officials who did nothing else.</summary>
+    public Alert WithLetters(Alert alert, Func<MemberId, CityId?> cityOf, ImmutableArray<BillPrint> prints)
+    {
+        var letters = Rows.Where(action => action.Answers(alert.Request, prints)).ToLookup(action => (CityId?)action.City);
+        var answers =
+            from asked in alert.Members
+            where alert.AnswerOf(asked.Member) is null or AlertAnswer.Cannot
+            from letter in letters[cityOf(asked.Member)].Take(1)
+            select KeyValuePair.Create(asked.Member.Value, new AlertResponse(AlertAnswer.LetterSent, letter.City, alert.At));
+        return alert with { Answers = alert.Answers.SetItems(answers) };
+    }
+}
