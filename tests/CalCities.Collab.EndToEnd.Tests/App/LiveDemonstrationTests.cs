@@ -62,7 +62,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Next("See the bill", picture: null);
         await Expect(main).ToContainTextAsync("Staff, under existing policy");
         await Next("Watch", picture: "3-position");
-        await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594.");
+        await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594");
         await Picture("4-hearing");
         Assert.Empty(await phone.SeriousBarriers());
 

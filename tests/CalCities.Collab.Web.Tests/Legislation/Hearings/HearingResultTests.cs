@@ -140,7 +140,7 @@ public sealed class HearingResultTests : HearingMailHost
         using HttpClient davis = await Host.Browser(await Mayor("Davis", MailChoices.Usual)), desk = await Host.Browser(Staff);
 
         var page = await davis.Read(Page);
-        Assert.Equal(["On the agenda: AB 9001", $"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call (916) 555-0104{About}"],
+        Assert.Equal([$"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call (916) 555-0104{About}", "On the agenda: AB 9001"],
             page.Says("#now h2 > :first-child, #own-votes p > *"));
         Assert.Equal("tel:+19165550104", page.QuerySelector("#own-votes a")!.GetAttribute("href"));
         Assert.Empty((await desk.Read(Page)).Says("#own-votes p"));
@@ -148,7 +148,7 @@ public sealed class HearingResultTests : HearingMailHost
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));
 
         page = await davis.Read(Page);
-        Assert.Equal(["9 aye, 2 no.", $"Your {Legislator} voted aye on AB 9001, {side} the league.", $"{button}{About}"],
+        Assert.Equal([$"Your {Legislator} voted aye on AB 9001, {side} the league.", $"{button}{About}", "9 aye, 2 no."],
             page.Says("#now .standing, #own-votes p > *"));
         var written = await davis.Read(page.QuerySelector("#own-votes a")!.GetAttribute("href")!);
         Assert.Contains(note, written.QuerySelector("main textarea")!.OuterHtml, StringComparison.Ordinal);
@@ -163,7 +163,7 @@ public sealed class HearingResultTests : HearingMailHost
         await Do(reporter, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 2, "")));
         using var davis = await Host.Browser(mayor);
 
-        Assert.Equal(["2 aye, 2 no.", "Your Assemblymember for District 4 reportedly voted no on AB 9001."],
+        Assert.Equal(["Your Assemblymember for District 4 reportedly voted no on AB 9001.", "2 aye, 2 no."],
             (await davis.Read(Page)).Says("#now .standing, #own-votes p"));
         Assert.Empty((await davis.Read($"{Page}/note/{bill}")).Says("main textarea"));
     }

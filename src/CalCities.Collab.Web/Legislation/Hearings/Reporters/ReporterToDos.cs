@@ -40,11 +40,7 @@ internal sealed class ReporterToDos(HearingQueries hearings, TimeProvider clock)
         var (id, bills) = (row.Hearing, string.Join(", ", row.Bills.Select(bill => bill.Number)));
         var details = $"{HearingWords.Day(id.Day)}, {HearingWords.Time(row)} · {bills}";
         if (reporters.IsEmpty)
-        {
-            var address = $"/hearings/reporters?hearing={id}#at-{id}";
-            return new($"reporters/{id}", $"{row.Committee} has no reporter", details, "Name one", address);
-        }
-
+            return new($"reporters/{id}", $"{row.Committee} has no reporter", details, "Name one", $"/hearings/reporters?hearing={id}");
         return reporters.Any(reporter => reporter.Member == member)
             ? new($"reporting/{id}", $"You report from {row.Committee}", details, "Open it", $"/hearings/{id}/report")
             : null;

@@ -28,9 +28,10 @@ internal sealed record HearingSpectatorView(HearingId Hearing, HearingBackground
         var (featured, source) = (watched.Featured?.Heard, HearingSource.Of(id, view, watched, now));
         var toConfirm = audience == HearingAudience.Staff ? view.Unconfirmed().Count() : 0;
         var tiles = ShownRoll.Tiles(featured, id, background).ToImmutableArray();
-        yield return Part.Of<HearingSittingPart>("sitting", (view, watched.IsLive, source, toConfirm),
+        yield return Part.Of<HearingSittingPart>("sitting", (view, watched.IsLive, toConfirm),
             (nameof(HearingSittingPart.Id), id), (nameof(HearingSittingPart.View), view), (nameof(HearingSittingPart.Watched), watched),
-            (nameof(HearingSittingPart.Source), source), (nameof(HearingSittingPart.ToConfirm), toConfirm));
+            (nameof(HearingSittingPart.ToConfirm), toConfirm));
+        yield return Part.Of<HearingSourcePart>("source", source, (nameof(HearingSourcePart.Source), source));
         yield return Part.Of<HearingNowPart>("now", (view, background, watched.IsLive),
             (nameof(HearingNowPart.Watched), watched), (nameof(HearingNowPart.Members), background.Members));
         yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles),

@@ -25,9 +25,6 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
     /// <summary>A suspense file or a floor has hundreds. Bills with a league position come first.</summary>
     private const int MaxBills = 12;
 
-    /// <summary>Steps on other bills stand open until there are so many.</summary>
-    private const int MaxOpenSteps = 3;
-
     private readonly ConcurrentDictionary<(CityId, bool), Part?> parts = [];
 
     private readonly ILookup<LegislatorId?, (BillHeard Bill, Ballot Ballot)> votes =
@@ -79,10 +76,13 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
     {
         var own = background.Legislature.Representing(city).ToList();
         var steps = mayCall ? StepsFor(city) : [];
-        var leading = steps.Count(step => step.Bill.Bill == featured || IsOnCall(step.Bill));
+        var open = steps.Count(step => step.Bill.Bill == featured || IsOnCall(step.Bill));
+        // Where there is nothing to say of the bill at the top, the first step on another one leads.
+        if (open == 0 && !own.Exists(person => CastBy(person).Any(IsOnFeatured)))
+            open = 1;
         ImmutableArray<OwnVoteLine> lines =
         [
-            .. steps.Select((step, place) => step.Line with { IsFolded = place >= Math.Max(leading, MaxOpenSteps) }),
+            .. steps.Select((step, place) => step.Line with { IsFolded = place >= open }),
             .. from person in own
                let record = Record(WithoutStep(person).Where(IsOnFeatured))
                where record is not null || (Sits(person) && !steps.Exists(step => step.Person == person))

@@ -40,6 +40,7 @@ hearings:
 - { committee: CS82, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 1294, AB 259] }
 - { committee: CS61, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 891, AB 300, AB 654, AB 1109, AB 340] }
 
+- { committee: CX25, day: +1, time: 9 a.m., room: "1021 O Street, Room 1100", bills: [SB 72], every: 20 }
 - { committee: CX22, day: +3, time: "2:30 p.m.", room: "1021 O Street, Room 1100", bills: [SB 569], every: 20 }
 - { committee: CX13, day: +4, time: 9 a.m., room: "State Capitol, Room 437", bills: [SB 84], every: 20 }
 - { committee: CS48, day: +4, time: "9:30 a.m.", room: "1021 O Street, Room 1200", bills: [AB 262], every: 20 }
