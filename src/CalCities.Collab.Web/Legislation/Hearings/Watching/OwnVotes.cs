@@ -92,7 +92,10 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
                where record is not null
                select new OwnVoteLine($"Your {person.TitledName} {record}.", null, Announcements(person)) { IsFolded = true },
         ];
-        return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
+        // On a floor no line takes the place of a call that is over, so an empty part has to.
+        if (lines.IsEmpty && !hearing.IsFloor)
+            return null;
+        return Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
 
         IEnumerable<(BillHeard Bill, Ballot Ballot)> WithoutStep(Legislator person) =>
             CastBy(person).Where(vote => !steps.Exists(step => step.Person == person && step.Bill.Bill == vote.Bill.Bill));
