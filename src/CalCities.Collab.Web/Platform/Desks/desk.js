@@ -1,4 +1,5 @@
 import { saveFile } from './downloads.js';
+import { deviceChoice } from './drafts.js';
 
 /**
  * Hands the browser a file that a desk has made.
@@ -32,19 +33,7 @@ export function remember(fields) {
  * @param {string} key
  * @param {string} value
  */
-export function store(key, value) {
-    try {
-        localStorage.setItem(key, value);
-    } catch {
-        // A browser that blocks storage forgets the order.
-    }
-}
+export const store = (key, value) => deviceChoice(key).write(value);
 
 /** @param {string} key */
-export function recall(key) {
-    try {
-        return localStorage.getItem(key);
-    } catch {
-        return null;
-    }
-}
+export const recall = key => deviceChoice(key).read();

@@ -60,6 +60,12 @@ export const deviceSwitch = name => ({
     set: (isOn = true) => attempt(() => localStorage.setItem(`off ${name}`, isOn ? '' : 'yes')),
 });
 
+/** @param {string} name A choice of this device, whoever is signed in. */
+export const deviceChoice = name => ({
+    read: () => attempt(() => localStorage.getItem(`choice ${name}`), null),
+    write: (value = '') => attempt(() => localStorage.setItem(`choice ${name}`, value)),
+});
+
 /** @param {string} key */
 export function deviceCopy(key) {
     const name = copyPrefix + key, remove = () => attempt(() => localStorage.removeItem(name));
