@@ -57,13 +57,13 @@ internal static class BillColumns
         new("Authors", row => row.Known?.Authors) { CanGroup = true },
         new("Status", Status) { Wraps = true, FilterBy = row => [row.Outlook.Status.Words] },
         OutlookColumns.Hearing<TrackedBill>(row => row.Outlook) with { Key = "hearing", Width = 116 },
-        OutlookColumns.Letters<TrackedBill>(row => row.Outlook) with { Key = "letter", Width = 140 },
+        OutlookColumns.Letters<TrackedBill>(row => row.Outlook) with { Key = "letter", Width = 168 },
         new("League’s position", row => ListedPositions.Leagues(row.League, row.Prints))
         {
             Key = "league",
             CanGroup = true,
             Wraps = true,
-            Width = 210,
+            Width = 184,
         },
         new("Last change", row => row.Known?.LastDate is { } day ? California.Date(day) : null)
         {
