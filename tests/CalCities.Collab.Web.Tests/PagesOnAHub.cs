@@ -3,11 +3,13 @@ using System.Text;
 using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Weekly;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -129,6 +131,7 @@ internal static class PageServices
         foreach (var queries in typeof(ThreadQueries).Assembly.GetExportedTypes().Where(type => type.Name.EndsWith("Queries", StringComparison.Ordinal)))
             services.AddSingleton(queries, hub.GetRequiredService(queries));
         services.AddSingleton<IDecidedMotions, Meetings.DecidedMotions>();
+        services.AddWeekOfHearings().AddLeagueWeek();
         return services.AddSingleton(hub.GetRequiredService<FileStore>()).AddSingleton(hub.GetRequiredService<Mail.IncomingLog>());
     }
 }

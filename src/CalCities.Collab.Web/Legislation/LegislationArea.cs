@@ -18,7 +18,6 @@ internal static class LegislationArea
         builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
         builder.Services.AddSingleton<LeagueBills>().AddSingleton<PositionPreviews>();
         builder.Services.AddWeekOfHearings().AddSingleton<Inbox.INoticeEmails, ResultEmails>();
-        builder.Services.AddSingleton<Mail.IMailSource, WeeklyMailSource>().AddSingleton<Mail.IMailWriter, WeeklyMailWriter>();
         builder.Services.AddHostedService<SavedSearchChecker>();
         foreach (var type in BillEmails.SubjectTypes)
             builder.Services.AddSingleton<Inbox.INoticeEmails>(all => ActivatorUtilities.CreateInstance<BillEmails>(all, type));

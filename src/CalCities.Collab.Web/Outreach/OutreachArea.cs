@@ -1,15 +1,17 @@
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Front;
+using CalCities.Collab.Weekly;
 
 namespace CalCities.Collab;
 
-/// <summary>Briefings, articles, filings and the public pages.</summary>
+/// <summary>Briefings, articles, filings, the weekly email and the public pages.</summary>
 internal static class OutreachArea
 {
     public static void AddOutreach(this WebApplicationBuilder builder)
     {
         builder.AddBriefings();
+        builder.Services.AddLeagueWeek().AddWeeklyMail();
         builder.Services.AddSingleton<PublicRecord>();
     }
 

@@ -28,7 +28,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/search?q=landfill", "/threads", "/me/votes", "/meetings?tab=past", "/groups/eq?tab=meetings", "/groups/eq?tab=bills",
             $"/bills/{Bill}?tab=discussion", $"/bills/{Bill}?tab=text", $"/bills/{Bill}?tab=history",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
-            "/bills/202520260AB1018/analyses/1", "/letterhead",
+            "/bills/202520260AB1018/analyses/1", "/letterhead", "/week",
         ],
         ["eq-member-32"] = ["/elections/secret-president/inspect"],
         ["clerk"] =
@@ -46,7 +46,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/elections/secret-president", "/groups/eq?do=announce",
             "/threads/sb594-landfills/edit", "/admin/accounts/merge?from=eq-member-01&into=eq-member-02",
             "/deadlines", "/admin/review?area=hced", "/admin/areas/hced", "/bills?area=hced", "/admin/positions/import",
-            "/admin/library/changes",
+            "/admin/library/changes", "/admin/week",
             $"/hearings/CX16-{Kernel.California.Day(TestClock.Now):o}/suspense?bills=league", "/hearings/reporters",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),

@@ -7,15 +7,13 @@ public sealed record HearingWeek(DateOnly Monday, ImmutableArray<HearingRow> Hea
     /// <summary>Letters can be due ten business days before a hearing, which holidays stretch to three weeks.</summary>
     public const int DaysAhead = 28;
 
-    public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
-
     /// <summary>Rows are those from that Monday until <see cref="DaysAhead"/> later, by day and hour.</summary>
     public static HearingWeek Of(DateOnly monday, ImmutableArray<HearingRow> rows) => new(monday,
-        rows.RemoveAll(row => MondayOf(row.Hearing.Day) != monday),
+        rows.RemoveAll(row => California.MondayOf(row.Hearing.Day) != monday),
         [
             .. from row in rows
-               where MondayOf(row.Hearing.Day) > monday && !row.Hearing.IsFloor && IsOn(row)
-               where MondayOf(California.Day(row.LettersDue)) == monday
+               where California.MondayOf(row.Hearing.Day) > monday && !row.Hearing.IsFloor && IsOn(row)
+               where California.MondayOf(California.Day(row.LettersDue)) == monday
                orderby row.LettersDue
                select row with { Bills = row.Bills.RemoveAll(bill => bill.Standing != HearingStatus.Set) },
         ]);

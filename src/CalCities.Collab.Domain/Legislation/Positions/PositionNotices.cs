@@ -13,6 +13,7 @@ namespace CalCities.Collab.Positions;
 public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
 {
     public static readonly NoticeType Taken = new("position-taken", InboxKind.Bills, NoticeType.AnyMember) { CoversWholeLog = true };
+    public static readonly NoticeType Decided = new("debated-bill-decided", InboxKind.Bills, NoticeType.AnyMember);
     public static readonly NoticeType Answered = new("recommendation-answered", InboxKind.Results, NoticeType.AnyMember);
     public static readonly NoticeType Stale = new("position-stale", InboxKind.Reviews, NoticeType.AnyMember);
     public static readonly NoticeType Outcome = new("bill-outcome", InboxKind.Outcomes, NoticeType.AnyMember) { CoversWholeLog = true };
@@ -62,6 +63,13 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
                 if (changed!.Origin is { } origin)
                     followers = followers.Except(Audiences.FollowersOf(origin.Measure.Stream));
                 yield return new Notify(followers, notice) { IncludesActor = true, Claim = words.InWords() };
+                if (changed is { By: { } body, Origin: null })
+                {
+                    // A body that voted in the hub has its meeting's notice of the result.
+                    var told = changed.IsEntered ? followers : followers.Plus(Audiences.SeatsOf(body.Group));
+                    var decided = notice with { Type = Decided, Key = $"{notice.Key}/participants" };
+                    yield return new Notify(Audiences.ParticipantsIn(bill).Except(told), decided) { Claim = words.InWords() };
+                }
             }
 
             if (changed is { Standing: not ResolutionStatus.Adopted })

@@ -26,7 +26,7 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
     [Id(5)]
     public string? Assistant { get; init; }
 
-    /// <summary>Whose bills the weekly email of hearings covers: "mine", "league" or "area:" and a group. Null sends none.</summary>
+    /// <summary>Whose hearings the weekly email lists in full: "mine", "league" or "area:" and a group. It may be null.</summary>
     [Id(6)]
     public string? WeeklyHearings { get; init; }
 
@@ -36,6 +36,10 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
     /// </summary>
     [Id(7)]
     public ImmutableDictionary<string, string>? NamedCaucuses { get; init; }
+
+    /// <summary>Null until the member turns the weekly email on or off. Ask <see cref="GetsWeekly"/>.</summary>
+    [Id(8)]
+    public bool? WantsWeekly { get; init; }
 
     public bool IsAcceptable =>
         DigestHour is >= 0 and < 24 && QuietFrom is >= 0 and < 24 && QuietUntil is >= 0 and < 24
@@ -48,12 +52,16 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
         _ => MailWay.InDigest,
     });
 
+    /// <summary>Everyone does by default, except those who chose the least mail and didn't ask for the week's hearings.</summary>
+    public bool GetsWeekly() => WantsWeekly ?? (WeeklyHearings is not null || !ChoseLeast());
+
+    private bool ChoseLeast() => !HasDigest && MailPreset.Least.Ways.All(way => WayOf(way.Key) == way.Value);
+
     /// <summary>For someone who turned bills off or chose the least mail, hearing results go the way of other news of bills.</summary>
     private MailWay DefaultForHearingResults()
     {
         var bills = WayOf(InboxKind.Bills);
-        var choseLeast = !HasDigest && MailPreset.Least.Ways.All(way => WayOf(way.Key) == way.Value);
-        return choseLeast || bills == MailWay.Never ? bills : MailWay.AtOnce;
+        return ChoseLeast() || bills == MailWay.Never ? bills : MailWay.AtOnce;
     }
 
     /// <summary>How this row goes: at once only what needs the member now, so of meetings those of a body that they sit in, and what would be too late in the digest.</summary>

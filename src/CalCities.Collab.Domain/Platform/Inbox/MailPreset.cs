@@ -2,7 +2,7 @@ using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>One choice that sets every kind and every group. Hours, the weekly hearings and the assistant stay as they are.</summary>
+/// <summary>One choice that sets every kind and every group. Hours, choices about the weekly email and the assistant stay.</summary>
 /// <param name="Name">Its value in the form.</param>
 public sealed record MailPreset(string Name, GroupMail Groups, bool HasDigest, ImmutableDictionary<InboxKind, MailWay> Ways)
 {

@@ -32,9 +32,9 @@ public interface IInboxGrain : IGrainWithStringKey
     [Alias("Choose")]
     Task<bool> Choose(MailChoices choices);
 
-    /// <summary>Changes <see cref="MailChoices.WeeklyHearings"/>, and nothing else.</summary>
-    [Alias("ChooseWeeklyHearings")]
-    Task ChooseWeeklyHearings(string? scope);
+    /// <summary>Turns the weekly email off, and nothing else.</summary>
+    [Alias("StopWeekly")]
+    Task StopWeekly();
 
     /// <summary>Changes one of <see cref="MailChoices.NamedCaucuses"/>, and nothing else. Without an address it isn't named.</summary>
     [Alias("NameCaucus")]
@@ -82,7 +82,7 @@ internal sealed class InboxGrain(
         return true;
     }
 
-    public Task ChooseWeeklyHearings(string? scope) => Save(choices.State.Choices with { WeeklyHearings = scope });
+    public Task StopWeekly() => Save(choices.State.Choices with { WantsWeekly = false });
 
     public Task NameCaucus(string caucus, string? addressHash)
     {

@@ -16,6 +16,9 @@ internal sealed record DailyBudget(int? Limit, int Sent, int BriefingLinksSent)
     /// <summary>Anyone can have briefing links sent, so they get only one in so many, and members' emails still go.</summary>
     private const int BriefingLinkShare = 2;
 
+    /// <summary>The weekly email stops when one in so many is used, so that it never takes the room of an alert or a notice.</summary>
+    private const int WeeklyShare = 2;
+
     /// <summary>For an email that had nothing left to say when its turn came. Null if it was not this limit that held it.</summary>
     public static string? Outdated(string? whyItWaited) => whyItWaited?.StartsWith(Held, StringComparison.Ordinal) == true
         ? $"{Held} (Mail:PerDay) until it was out of date, or had been read in the hub."
@@ -33,6 +36,8 @@ internal sealed record DailyBudget(int? Limit, int Sent, int BriefingLinksSent)
             return $"{held} The last {Number(reserve)} are kept for sign-in links.";
         if (kind == MailKinds.BriefingLink && BriefingLinksSent * BriefingLinkShare >= limit)
             return $"{held} Links to briefings, which anyone can request, may use only half.";
+        if (kind == MailKinds.Weekly && Sent * WeeklyShare >= limit)
+            return $"{held} The weekly email waits while half of them are used.";
         return null;
     }
 

@@ -22,7 +22,7 @@ public sealed record MailBlock
 
     public static MailBlock Paragraph(string text) => new(text, $"<p style=\"{Spaced}\">{Lines(text)}</p>");
 
-    /// <summary>For the hub's own sentences: a word that is a web address becomes a link.</summary>
+    /// <summary>For the hub's and staff's sentences: a word that is a web address becomes a link.</summary>
     public static MailBlock WithLinks(string text)
     {
         var lines = text.Split('\n').Select(line => string.Join(' ', line.Split(' ').Select(Linked)));
@@ -33,8 +33,14 @@ public sealed record MailBlock
     public static MailBlock Note(string text) => new(text, $"<p class=\"muted\" style=\"{Spaced};{Muted}\">{Lines(text)}</p>");
 
     /// <summary>A heading that leads to its subject.</summary>
-    public static MailBlock Heading(MailLink link) => new($"{link.Label}\n{link.Address}",
-        $"<h2 style=\"margin:24px 0 8px;font-size:17px;line-height:24px\">{Anchor(link)}</h2>");
+    public static MailBlock Heading(MailLink link) => new($"{link.Label}\n{link.Address}", Headed(Anchor(link)));
+
+    public static MailBlock Heading(string text) => new($"{text}\n{new string('=', text.Length)}", Headed(Encode(text)));
+
+    /// <summary>A title with a few lines below it. With an address, the title is a link.</summary>
+    public static MailBlock Item(string title, string? address, string details) => new(
+        string.Join('\n', new[] { title, details, address }.Where(part => !string.IsNullOrEmpty(part))),
+        $"<p style=\"{Spaced}\"><b>{(address is null ? Encode(title) : Anchor(new(title, address)))}</b><br>{Lines(details)}</p>");
 
     public static MailBlock Bullets(IReadOnlyCollection<string> items) => new(string.Join('\n', items.Select(item => $"- {item}")),
         $"<ul style=\"{Spaced};padding-left:24px\">"
@@ -60,17 +66,20 @@ public sealed record MailBlock
         + $"<div class=\"words\" style=\"{Spaced}\">{safeHtml ?? Lines(text)}</div>")
     { Quoted = text };
 
+    /// <summary>The web address that a word is, without the comma or period after it; null for any other word.</summary>
+    public static string? AddressIn(string word) =>
+        word.StartsWith("https://", StringComparison.Ordinal) || word.StartsWith("http://", StringComparison.Ordinal)
+            ? word.TrimEnd(',', '.')
+            : null;
+
     internal static string Encode(string text) => WebUtility.HtmlEncode(text);
 
     private static string Lines(string text) => Encode(text).Replace("\n", "<br>", StringComparison.Ordinal);
 
-    private static string Linked(string word)
-    {
-        var address = word.TrimEnd(',', '.');
-        return address.StartsWith("https://", StringComparison.Ordinal) || address.StartsWith("http://", StringComparison.Ordinal)
-            ? Anchor(new(address, address)) + word[address.Length..]
-            : Encode(word);
-    }
+    private static string Headed(string html) => $"<h2 style=\"margin:24px 0 8px;font-size:17px;line-height:24px\">{html}</h2>";
+
+    private static string Linked(string word) =>
+        AddressIn(word) is { } address ? Anchor(new(address, address)) + word[address.Length..] : Encode(word);
 
     private static string Anchor(MailLink link) => $"<a href=\"{Encode(link.Address)}\" style=\"color:{Blue}\">{Encode(link.Label)}</a>";
 }

@@ -87,11 +87,11 @@ internal sealed class MailSender(
         while (true)
         {
             var budget = await outbox.Budget(mail.DailyLimit);
-            // Briefing links are the first that the budget holds back. They must not block the emails that come after them.
-            var holdsAny = budget.Validate(MailKinds.BriefingLink) is not null;
-            if (holdsAny)
+            // Briefing links that the budget holds back must not block the emails that come after them.
+            var holdsLinks = budget.Validate(MailKinds.BriefingLink) is not null;
+            if (holdsLinks || budget.Validate(MailKinds.Weekly) is not null)
                 await outbox.NoteHeld(budget);
-            var due = await outbox.Due(AtOnce, skipsBriefingLinks: holdsAny);
+            var due = await outbox.Due(AtOnce, skipsBriefingLinks: holdsLinks);
             if (due.IsEmpty || !MayGo(mail, budget, due[0]))
                 return;
             await Send(mail, budget, due);

@@ -145,10 +145,11 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
             $"""
             select {DueColumns}
             from outbox where due is not null and due <= @now and until > @now {(skipsBriefingLinks ? "and kind <> @BriefingLink" : "")}
-            order by case kind when @SignIn then 0 when @BriefingLink then 1 when @Invitation then 2 else 3 end, tries, until, due
+            order by case kind when @SignIn then 0 when @BriefingLink then 1 when @Invitation then 2 when @Weekly then 4 else 3 end,
+                tries, until, due
             limit @count
             """,
-            new { now, count, MailKinds.SignIn, MailKinds.BriefingLink, MailKinds.Invitation })];
+            new { now, count, MailKinds.SignIn, MailKinds.BriefingLink, MailKinds.Invitation, MailKinds.Weekly })];
     }
 
     /// <summary>Counts what the mail server took, bounced or not. A row that went inside another's email has no tries.</summary>
@@ -166,12 +167,15 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     /// <summary>Notes the reason on each due email that the budget holds back.</summary>
     internal Task NoteHeld(DailyBudget budget)
     {
-        const string Reason = "case kind when @SignIn then @forSignIn when @BriefingLink then @forLinks else @forOthers end";
+        const string Reason =
+            "case kind when @SignIn then @forSignIn when @BriefingLink then @forLinks when @Weekly then @forWeekly else @forOthers end";
         return Write($"update outbox set why = {Reason} where due <= @now and {Reason} <> coalesce(why, '')", new
         {
             now = clock.GetUtcNow().ToUnixTimeMilliseconds(),
             MailKinds.SignIn,
             MailKinds.BriefingLink,
+            MailKinds.Weekly,
+            forWeekly = budget.Validate(MailKinds.Weekly),
             forSignIn = budget.Validate(MailKinds.SignIn),
             forLinks = budget.Validate(MailKinds.BriefingLink),
             forOthers = budget.Validate(MailKinds.Invitation),

@@ -28,10 +28,14 @@ public sealed record OutgoingMail(MemberId? Member, string Kind, string To, IMai
     public DateTimeOffset? NotBefore { get; init; }
 }
 
-/// <summary>The kinds of mail that go ahead of all others, in this order.</summary>
+/// <summary>The kinds of mail that have their own place in the order of sending.</summary>
 public static class MailKinds
 {
+    /// <summary>These go ahead of all others, in this order.</summary>
     public const string SignIn = "sign-in", BriefingLink = "briefing-link", Invitation = "invitation";
+
+    /// <summary>It goes to every member at once and can wait, so it goes last.</summary>
+    public const string Weekly = "weekly";
 
     /// <summary>Someone has just asked for it and is watching their mailbox.</summary>
     internal static bool IsAwaited(string kind) => kind is SignIn or BriefingLink;

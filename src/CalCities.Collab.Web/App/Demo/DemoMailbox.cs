@@ -32,10 +32,11 @@ internal sealed class DemoMailbox(
         return address;
     }
 
-    /// <summary>The hub's answers, a digest, and what would be emailed right away, the newest first. Read notices are included.</summary>
+    /// <summary>The hub's answers, the weekly email, a digest, and what would be emailed right away. Read notices are included.</summary>
     public async Task<List<DemoEmail>> Of(MemberId member, string address)
     {
         var messages = (await preview.WaitingFor(member)).Reverse().ToList();
+        var answers = messages.Count;
         var rows = (await inbox.Latest(member, 10 * MaxShown)).Rows;
         if (!rows.IsEmpty && await notices.Read(member, [.. rows.Select(NoticeKey.Of)], MailPurpose.Single) is { } to)
         {
@@ -49,9 +50,7 @@ internal sealed class DemoMailbox(
                 messages.Add(("assistant", new AssistantMail(member, NoticeKey.Of(last), assistant)));
         }
 
-        // It is written only for a member who has turned it on.
-        var monday = Hearings.HearingWeek.MondayOf(California.Day(clock.GetUtcNow()));
-        messages.Insert(0, ("week", new Hearings.WeeklyMail(member, monday)));
+        messages.Insert(answers, ("week", new Weekly.WeeklyMail(member, California.MondayOf(California.Day(clock.GetUtcNow())))));
 
         List<DemoEmail> emails = [];
         foreach (var (key, message) in messages)

@@ -43,6 +43,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.League, "Groups", "/groups", "Join a caucus, division or department") { IsInSideBar = true },
         new(PlaceKind.League, "Letters", "/letters", "Your city’s letters on bills, and samples") { IsInSideBar = true },
         new(PlaceKind.League, "Directory", "/directory", "People and cities") { IsInSideBar = true },
+        new(PlaceKind.League, "This week at the league", "/week", "Positions, bills and what to do: the weekly email"),
         new(PlaceKind.League, "Legislators", "/legislators", "Offices, committees and voting records"),
         new(PlaceKind.League, "Briefings", "/briefings", "Webinars, recordings and certificates"),
         new(PlaceKind.League, "Library", "/library", "Bylaws and policies"),
@@ -101,6 +102,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Staff, "Import positions", "/admin/positions/import", "From a spreadsheet") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Rosters", "/admin/rosters", "People and seats") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Public pages and applications", "/admin/front", "News, library and filings") { IsFor = IsStaff },
+        new(PlaceKind.Staff, "Weekly email", "/admin/week", "Add a paragraph and preview it") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Standing notices", "/admin/notices", "What every agenda prints")
         {
             IsFor = profile => LetterheadRights.Edit.Allows(Relations.Of(profile)),

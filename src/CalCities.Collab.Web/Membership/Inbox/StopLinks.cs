@@ -18,7 +18,7 @@ internal sealed record StopTarget(MemberId Member)
 
     public string? Assistant { get; init; }
 
-    public bool IsWeeklyHearings { get; init; }
+    public bool IsWeekly { get; init; }
 }
 
 /// <summary>Links that turn off some of a member's emails. Only this hub can make their secret, which does nothing else.</summary>
@@ -33,7 +33,7 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
         { Group: { } group } => $"{target.Member.Value} group {group}",
         { Thread: { } thread } => $"{target.Member.Value} thread {thread}",
         { Assistant: { } address } => $"{target.Member.Value} assistant {address}",
-        { IsWeeklyHearings: true } => $"{target.Member.Value} weekly hearings",
+        { IsWeekly: true } => $"{target.Member.Value} weekly hearings",
         _ => $"{target.Member.Value} {target.Kind?.ToString() ?? "Digest"}",
     });
 
@@ -47,7 +47,7 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
                 [var member, "group", var group] => new(new(member)) { Group = new(group) },
                 [var member, "thread", var thread] => new(new(member)) { Thread = new(thread) },
                 [var member, "assistant", var address] => new(new(member)) { Assistant = address },
-                [var member, "weekly", "hearings"] => new(new(member)) { IsWeeklyHearings = true },
+                [var member, "weekly", "hearings"] => new(new(member)) { IsWeekly = true },
                 [var member, var kind] => new(new(member)) { Kind = Enum.TryParse<InboxKind>(kind, out var known) ? known : null },
                 _ => null,
             };
@@ -67,8 +67,8 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
         if (target.Thread is { } thread)
             return await Send(target.Member, new FollowingCommand.Unfollow(SubjectId.Of(thread.Stream)));
 
-        if (target.IsWeeklyHearings)
-            await inbox.ChooseWeeklyHearings(null);
+        if (target.IsWeekly)
+            await inbox.StopWeekly();
         else if (target.Assistant is null)
             await inbox.Stop(target.Kind);
         else if (await inbox.Choices() is var choices && choices.Assistant == target.Assistant)

@@ -36,6 +36,24 @@ public abstract partial class MailContract
     }
 
     [Fact]
+    public async Task The_weekly_email_goes_last_and_leaves_half_of_the_budget_to_other_emails()
+    {
+        var weekly = Mail("mayor@davis.example", until: clock.GetUtcNow().AddDays(5)) with { Kind = MailKinds.Weekly };
+        await Outbox.SendAll([.. Enumerable.Repeat(weekly, 15)]);
+        await Notices(1);
+        await SendWithin(20);
+        await Notices(1);
+        await SendWithin(20);
+
+        Assert.Equal(["clerk0@davis.example", .. Enumerable.Repeat("mayor@davis.example", 9), "clerk0@davis.example"], server.Offered);
+        Assert.Equal([new($"{Held} The weekly email waits while half of them are used.", 6)], (await Outbox.WhyWaiting(Ending)).ToArray());
+
+        clock.Advance(DailyBudget.Window);
+        await SendWithin(20);
+        Assert.Equal((17, 0), (server.Offered.Count, await Outbox.Waiting(Ending)));
+    }
+
+    [Fact]
     public async Task Links_that_anyone_can_request_use_half_of_the_budget_and_hold_up_no_member_s_email()
     {
         await Outbox.SendAll([.. Enumerable.Repeat(Mail("guest@davis.example") with { Kind = MailKinds.BriefingLink }, 40)]);

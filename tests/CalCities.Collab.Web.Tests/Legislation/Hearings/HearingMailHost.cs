@@ -7,6 +7,7 @@ using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Weekly;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Hearings;
@@ -84,9 +85,9 @@ public abstract class HearingMailHost : IAsyncLifetime
         await CaughtUp();
         var sources = Host.Services.GetServices<IMailSource>().Where(source => source is InboxMailSource or WeeklyMailSource).ToList();
         await Task.WhenAll(sources.Concat(sources).Select(source => source.QueueDue(default)));
-        // The sender takes the email that expires last after all others. Those queued in one millisecond expire together.
+        // The sender takes the weekly email that expires last after all others. Those queued in one millisecond expire together.
         Clock.Later += TimeSpan.FromMilliseconds(1);
-        await Get<IOutbox>().Send(new(null, "last", "last@city.example", "Last", "The end.", DateTimeOffset.MaxValue));
+        await Get<IOutbox>().Send(new(null, MailKinds.Weekly, "last@city.example", "Last", "The end.", DateTimeOffset.MaxValue));
         List<ReceivedMail> mails = [];
         while (await server.Next() is { Subject: not "Last" } mail)
             mails.Add(mail);

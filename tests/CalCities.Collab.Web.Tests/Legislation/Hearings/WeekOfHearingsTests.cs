@@ -50,40 +50,31 @@ public sealed class WeekOfHearingsTests : HearingMailHost
     }
 
     [Fact]
-    public async Task The_email_comes_once_a_week_to_those_who_asked_unless_it_is_empty_and_until_they_stop_it()
+    public async Task The_weekly_email_lists_the_hearings_that_a_member_asked_for_beside_the_league_s()
     {
-        var davis = await Prepare();
-        await Mayor("Arcata", MailChoices.Usual with { WeeklyHearings = "mine" });
+        using var browser = await Host.Browser(await Prepare());
         await Mayor("Biggs", MailChoices.Usual);
-        using var browser = await Host.Browser(davis);
         await browser.Press(await browser.Read("/me/notices"), "Save", ("hearings", "mine"), ("way-Bills", "Never"));
         Assert.Empty(await Sent());
 
         Clock.Later = TimeSpan.FromDays(7);
-        var mail = Assert.Single(await Sent());
+        var mails = await Sent();
 
-        Assert.Equal(("davis@city.example", "Hearings for the week of January 4, 2027: My bills"), (mail.To, mail.Subject));
+        Assert.Equal(["biggs@city.example", "davis@city.example"], mails.Select(mail => mail.To));
         Assert.Contains(
             $"""
+            Wed, Jan 6: Assembly Local Government
             {Details} were due Thu, Dec 31, 5:00 p.m. (estimated)
+            AB 1 (Primero): Street trees: grants
+            AB 2 (Primero): Street trees: grants. League’s position: Support
+            AB 3 (Primero): Street trees: grants. League’s position: Support
+            https://hub.example/hearings/CX15-2027-01-06
 
-            - AB 1 (Primero): Street trees: grants
-            - AB 2 (Primero): Street trees: grants. League’s position: Support
-
-            Letters due this week for later hearings
-            """, mail.Text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
-        Clock.Later = TimeSpan.FromDays(8);
-        Assert.Empty(await Sent());
-
-        using var anyone = await Host.Browser(null);
-        var stop = await anyone.Read(mail.Link(StopLinks.Path).PathAndQuery);
-        Assert.Equal(["Stopped"], (await anyone.Press(stop, "Stop them")).Says("h1"));
-        Assert.True((await InboxOf(davis).Choices()) is { WeeklyHearings: null, HasDigest: true });
-        await InboxOf(new("arcata")).ChooseWeeklyHearings(null);
-        await InboxOf(new("biggs")).ChooseWeeklyHearings("mine");
-        await Follow(new("biggs"), new("202520260AB1"));
-        Clock.Later = TimeSpan.FromDays(14);
-        Assert.Equal(["biggs@city.example"], (await Sent()).Select(one => one.To));
+            Wed, Jan 13: Assembly Local Government
+            1:30 p.m. · Room 447 · Letters due Thu, Jan 7, 5:00 p.m. (estimated)
+            AB 1 (Primero): Street trees: grants
+            """, mails[1].Text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.DoesNotContain("AB 1 (Primero)", mails[0].Text, StringComparison.Ordinal);
     }
 
     /// <summary>Davis follows AB 1 and lists AB 2. The league supports AB 2 and AB 3. A committee discusses AB 4, and AB 5 alone.</summary>

@@ -92,8 +92,10 @@ public sealed class WholeHost : IAsyncDisposable
     {
         var credential = await Grains.GetGrain<IAccessGrain>(who.Value).Begin("A browser on a device", "test");
         var format = Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(CookieAuthenticationDefaults.AuthenticationScheme).TicketDataFormat;
+        // A test may have moved the host's clock ahead.
+        var now = new[] { TestClock.Now, Services.GetRequiredService<TimeProvider>().GetUtcNow() }.Max();
         var ticket = new AuthenticationTicket(SignedIn.Principal(new Caller(who, credential), who.Value),
-            new AuthenticationProperties { IssuedUtc = TestClock.Now, ExpiresUtc = TestClock.Now.AddHours(1) }, CookieAuthenticationDefaults.AuthenticationScheme);
+            new AuthenticationProperties { IssuedUtc = now, ExpiresUtc = now.AddHours(1) }, CookieAuthenticationDefaults.AuthenticationScheme);
         var cookies = new CookieContainer();
         cookies.Add(new Cookie("collab", format.Protect(ticket), "/", "127.0.0.1"));
         return cookies;

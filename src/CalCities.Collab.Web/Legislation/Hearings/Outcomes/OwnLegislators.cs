@@ -23,7 +23,7 @@ internal static class OwnLegislators
         return told.Version == row.Version ? InWords(outcome, hearing, bill, city, await topics.Legislature(cancel)) : "";
     }
 
-    private static string InWords(HearingOutcome outcome, HearingId hearing, BillId bill, CityId city, Legislature legislature) =>
+    public static string InWords(HearingOutcome outcome, HearingId hearing, BillId bill, CityId city, Legislature legislature) =>
         string.Join(' ', from person in legislature.Representing(city)
                          join vote in outcome.Votes on (LegislatorId?)person.Id equals legislature.WhoCast(vote, hearing, bill)
                          select $"Your {person.TitledName} {vote.Ballot.AsVerb()}.");

@@ -1,4 +1,5 @@
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
@@ -24,11 +25,17 @@ internal sealed class WeekReader(HearingBills bills, HearingQueries hearings, Li
             if ((await topics.Read(PositionId.Of(bill), viewer, cancel)).View is not { InForce.Words.Position: { } position } league)
                 continue;
             var prints = (await topics.Read(bill, viewer, cancel)).View?.Prints ?? [];
-            var since = league.IsDeclined ? "The Board voted No since" : PositionWords.Since(league.FreshnessOn(prints));
-            positions[bill] = MotionText.Of(position) + (since is null ? "" : $" ({char.ToLowerInvariant(since[0])}{since[1..]})");
+            positions[bill] = MotionText.Of(position) + CaveatOf(league, prints);
         }
 
         return positions;
+    }
+
+    /// <summary>What follows a position that may no longer hold: " (text changed since)". Otherwise empty.</summary>
+    public static string CaveatOf(PositionView league, ImmutableArray<BillPrint> prints)
+    {
+        var since = league.IsDeclined ? "The Board voted No since" : PositionWords.Since(league.FreshnessOn(prints));
+        return since is null ? "" : $" ({char.ToLowerInvariant(since[0])}{since[1..]})";
     }
 }
 

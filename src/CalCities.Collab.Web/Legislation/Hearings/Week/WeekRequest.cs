@@ -8,7 +8,7 @@ internal sealed record WeekRequest(HearingScope? Scope, DateOnly Monday, DateOnl
 {
     /// <summary>What can't be read is as if it weren't asked for.</summary>
     public static WeekRequest Of(string? bills, string? week, string? day, DateOnly today) =>
-        new(HearingScope.Parse(bills), HearingWeek.MondayOf(Read(day) ?? Read(week) ?? NextWeekday(today)), Read(day));
+        new(HearingScope.Parse(bills), California.MondayOf(Read(day) ?? Read(week) ?? NextWeekday(today)), Read(day));
 
     public string Address() => $"/hearings?{Query}";
 

@@ -68,12 +68,12 @@ scripts:
         dispatchers. Staff will follow it in case it becomes a statewide model.
 - stream: position/202520260SB490
   acts:
-  - at: -104 09:30
+  - at: -7 09:30
     by: staff
     do: positions.summarize
     with:
       text: Would set deadlines for state investigations of unlicensed treatment facilities, and let counties ask to make site visits.
-  - at: -61 10:15
+  - at: -7 14:00
     by: staff
     do: positions.take-under-policy
     with:

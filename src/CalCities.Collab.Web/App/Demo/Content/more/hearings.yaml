@@ -1,6 +1,26 @@
 # None of these is held in truth. Each hears bills that it has.
 # Counted from a Wednesday, the later ones are on their usual weekdays.
 hearings:
+- committee: CS75
+  day: -6
+  time: "1:30 p.m."
+  room: 1021 O Street, Room 1200
+  bills: [AB 736]
+  acts:
+  - { at: -6 13:50, by: staff, do: hearings.report, with: { bill: AB 736, moment: { kind: ItemUp } } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "91", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "82", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "83", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "93", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "99", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "104", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "107", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "113", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "116", ballot: "No" } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "118", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: AB 736, member: "120", ballot: "No" } }
+  - { at: -6 14:30, by: staff, do: hearings.report-roll, with: { bill: AB 736, moment: { kind: Passed, ayes: 9, noes: 2 } } }
+
 - committee: CS55
   day: -1
   time: 9 a.m.

@@ -67,12 +67,12 @@ scripts:
         ordinance, public outreach and new building requirements. Cities should see the drafts early enough to point out errors.
 - stream: position/202520260SB758
   acts:
-  - at: -104 09:30
+  - at: -5 09:30
     by: staff
     do: positions.summarize
     with:
       text: Would bar most tobacco retailers from selling nitrous oxide.
-  - at: -61 10:15
+  - at: -5 11:00
     by: staff
     do: positions.take-under-policy
     with:

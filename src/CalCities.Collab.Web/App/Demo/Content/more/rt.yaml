@@ -54,12 +54,12 @@ scripts:
       policy: "Sample policy: the state should share the cost of local infrastructure"
 - stream: position/202520260AB1265
   acts:
-  - at: -104 09:30
+  - at: -4 09:30
     by: staff
     do: positions.summarize
     with:
       text: Would continue a state income tax credit for rehabilitating historic buildings.
-  - at: -104 14:00
+  - at: -4 14:00
     by: staff
     do: positions.take-under-policy
     with:

@@ -49,12 +49,12 @@ scripts:
       policy: "Sample policy: make state highways safer where they serve as city streets. See /library/policy/2/7.2."
 - stream: position/202520260AB647
   acts:
-  - at: -104 09:30
+  - at: -3 09:30
     by: staff
     do: positions.summarize
     with:
       text: Would let cities in Alameda and Los Angeles counties run their own programs to dispose of abandoned RVs.
-  - at: -104 14:00
+  - at: -3 10:00
     by: staff
     do: positions.take-under-policy
     with:

@@ -1,0 +1,10 @@
+namespace CalCities.Collab.Weekly;
+
+public abstract record WeeklyEvent
+{
+    private WeeklyEvent() { }
+
+    /// <summary>The text is empty where staff removed it.</summary>
+    [Kind("weekly.paragraph-written.v1")]
+    public sealed record ParagraphWritten(DateOnly Monday, string Text) : WeeklyEvent;
+}
