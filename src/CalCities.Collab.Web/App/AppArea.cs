@@ -6,6 +6,7 @@ using CalCities.Collab.Feeds;
 using CalCities.Collab.Help;
 using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Records;
@@ -22,7 +23,7 @@ internal static class AppArea
         builder.AddLiveHub();   // for programs: /hubs/live
         builder.AddApi();       // for programs: /api/v1 and their tokens
         builder.AddAdmin();     // backups, and denials noted in the audit
-        builder.Services.AddSingleton<RecordExport>().AddSingleton<FeedKeys>();
+        builder.Services.AddSingleton<RecordExport>().AddSingleton<YearReader>().AddSingleton<FeedKeys>();
         builder.Services.AddSingleton<RsvpLinks>().AddSingleton<INoticeEmails, MeetingEmails>();
         builder.Services.AddSingleton<InvitationSequence>().AddSingleton<IMailHandler, CalendarReplies>();
         builder.AddPages();

@@ -28,13 +28,13 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/search?q=landfill", "/threads", "/me/votes", "/meetings?tab=past", "/groups/eq?tab=meetings", "/groups/eq?tab=bills",
             $"/bills/{Bill}?tab=discussion", $"/bills/{Bill}?tab=text", $"/bills/{Bill}?tab=history",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
-            "/bills/202520260AB1018/analyses/1", "/letterhead", "/week",
+            "/bills/202520260AB1018/analyses/1", "/letterhead", "/week", "/year",
         ],
         ["eq-member-32"] = ["/elections/secret-president/inspect"],
         ["clerk"] =
         [
             "/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record", "/admin/notices",
-            "/meetings/rt-last/paper", "/meetings/rt-last/correct", "/meetings/rt-last/statement",
+            "/meetings/rt-last/paper", "/meetings/rt-last/correct", "/meetings/rt-last/statement", "/admin/year?year=2025",
         ],
         ["staff"] =
         [

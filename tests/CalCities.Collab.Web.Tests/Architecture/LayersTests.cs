@@ -37,6 +37,7 @@ public sealed class LayersTests
     [
         "BillMoveIndex", "BillOutlook", "CityAction", "CityActionIndex", "CityActionList", "CityEffort", "CityRequest", "CountRow",
         "LetterWay", "PublicBill", "PublicBillIndex", "RecentResults", "RecordedVote", "Venue", "VoteCount", "VotingRecord",
+        "YearQueries",
     ];
 
     /// <summary>They record nothing, and all slices must count, cite, search and check sessions alike.</summary>

@@ -1,6 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
@@ -36,6 +37,10 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
     public int Year { get; init; }
 
     public ImmutableArray<(GroupId Group, Position Position, DateTimeOffset At)> Adopted { get; init; } = [];
+
+    /// <summary>Whether it ended as the league asked. Null until it has ended, and where the league took neither side.</summary>
+    public bool? IsWin => Fate is Fate.Law or Fate.Vetoed or Fate.Died && Position is { } position
+        && LetterDecider.AsksToSign(position) is { } isSupported ? isSupported == (Fate == Fate.Law) : null;
 
     /// <summary>Null where the league has said nothing in public.</summary>
     public static PublicBill? Of(BillView bill, PositionView said)

@@ -49,6 +49,10 @@ public sealed class LetterQueries(IHubDatabase database)
     public Task<LetterList> SentBy(CityId city, CancellationToken cancel = default) =>
         List("l.city = @key and l.stage = 2", city.Value, cancel);
 
+    /// <summary>What the cities and the league sent in a year.</summary>
+    public Task<LetterList> SentIn(int year, CancellationToken cancel = default) =>
+        List("l.stage = 2 and substr(l.sent_on, 1, 4) = @key", year.ToString(CultureInfo.InvariantCulture), cancel);
+
     /// <summary>All that a city has begun or sent: for its own officials.</summary>
     public Task<LetterList> Of(CityId city, CancellationToken cancel = default) => List("l.city = @key", city.Value, cancel);
 

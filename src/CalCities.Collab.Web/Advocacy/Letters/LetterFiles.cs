@@ -67,7 +67,7 @@ public static class LetterFiles
         (letter.Stage as LetterStage.Sent)?.Before ?? letter.Stage as LetterStage.Finished;
 
     /// <summary>A letter as who asks may read it now; null when there is none that they may read.</summary>
-    private static async Task<Paper?> Look(LiveTopics topics, HttpContext http, CityLettersId id, string number, TimeProvider clock)
+    internal static async Task<Paper?> Look(LiveTopics topics, HttpContext http, CityLettersId id, string number, TimeProvider clock)
     {
         if (BillNumber.Of(id.Bill) is null || !id.Stream.IsWellFormed() || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var letter))
             return null;

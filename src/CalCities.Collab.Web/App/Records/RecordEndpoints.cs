@@ -1,13 +1,14 @@
 using System.Globalization;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
+using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Sessions;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace CalCities.Collab.Records;
 
-/// <summary>Downloads of the record: one's own, and a city's for its clerk.</summary>
+/// <summary>Downloads of the record: one's own, a city's for its clerk, and a year's for the league's clerk.</summary>
 public static class RecordEndpoints
 {
     /// <summary>Each reads the log: more at once would take its readers from the pages.</summary>
@@ -23,7 +24,7 @@ public static class RecordEndpoints
         {
             var member = http.User.Caller().Member;
             return await Presence.ProfileOf(grains, member) is { } profile
-                ? await Download(http, slots, form, profile, "my-record", "own record",
+                ? await DownloadRecord(http, slots, form, profile, "my-record", "own record",
                     () => Task.FromResult<RecordOf?>(RecordOf.Person(new Viewer(member, profile))))
                 : Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
         });
@@ -35,9 +36,11 @@ public static class RecordEndpoints
                 return Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
             if (RecordRights.ValidateCity(profile, OwnOf(profile, names), city) is { } refusal)
                 return Refused(refusal, StatusCodes.Status403Forbidden);
-            return await Download(http, slots, form, profile, $"record-{city}", $"record of {city}",
+            return await DownloadRecord(http, slots, form, profile, $"record-{city}", $"record of {city}",
                 () => Announce(http, profile, city, names));
         });
+        app.MapPost("/admin/year/download", (HttpContext http, IFormCollection form, YearReader years) =>
+            DownloadYear(http, slots, form, years));
     }
 
     /// <summary>The city that someone is of, whatever it was called when that was noted; found by its name where no city has that id.</summary>
@@ -60,40 +63,70 @@ public static class RecordEndpoints
     }
 
     /// <param name="begin">Called once the download is sure to start, and the lists know the log as far as it will be read.</param>
-    private static async Task<IResult> Download(
+    private static async Task<IResult> DownloadRecord(
         HttpContext http, SemaphoreSlim slots, IFormCollection form, Profile reader, string name, string noted,
         Func<Task<RecordOf?>> begin)
     {
-        var services = http.RequestServices;
+        var (services, cancel) = (http.RequestServices, http.RequestAborted);
         if (RecordLimits.Read(form["from"], form["to"], form["subject"]) is not { } limits)
             return Refused(RecordRefusals.BadLimits, StatusCodes.Status400BadRequest);
         // The lists tell in which meetings a vote is open whose ballots are hidden: they must know the log as far as it is read.
-        var head = await services.GetRequiredService<RecordQueries>().Head(http.RequestAborted);
-        var feed = services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
-        async Task<bool> IsCurrent(string index) => (await feed.WaitForIndex(index, head)).Of(index) >= head;
-        if (!await IsCurrent(MeetingQueries.Index) || !await IsCurrent(RecordQueries.Index) || !await IsCurrent(GroupQueries.Index)
-            || !await slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
+        var head = await services.GetRequiredService<RecordQueries>().Head(cancel);
+        string[] indexes = [MeetingQueries.Index, RecordQueries.Index, GroupQueries.Index];
+        if (!await services.GetRequiredService<IGrainFactory>().HaveReached(indexes, head))
             return Busy(http);
-
-        try
+        return await InTurn(http, slots, async () =>
         {
             if (await begin() is not { } whose)
                 return Busy(http);
-            await services.GetRequiredService<IAudit>().Note(
-                http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}. {limits.InWords()}".TrimEnd());
-            name += limits.InWords() is null ? "" : "-limited";
-            var day = California.Day(services.GetRequiredService<TimeProvider>().GetUtcNow());
-            http.Response.ContentType = "application/zip";
-            http.Response.Headers.ContentDisposition = string.Create(CultureInfo.InvariantCulture, $"attachment; filename=\"{name}-{day:yyyy-MM-dd}.zip\"");
-            // It is as long as it is; a client that falls asleep is the server's usual limit to end.
-            http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
-            await services.GetRequiredService<RecordExport>().Write(http.Response.Body, whose, reader, limits, head, http.RequestAborted);
-            return Results.Empty;
+            return await Send(http, limits.InWords() is null ? name : $"{name}-limited", $"Downloaded the {noted}. {limits.InWords()}",
+                zip => services.GetRequiredService<RecordExport>().Write(zip, whose, reader, limits, head, cancel));
+        });
+    }
+
+    private static async Task<IResult> DownloadYear(HttpContext http, SemaphoreSlim slots, IFormCollection form, YearReader years)
+    {
+        if (await http.Viewer() is not { } reader || !RecordRights.MayDownloadYear(reader.Profile))
+            return Refused(RecordRefusals.OnlyLeagueClerk, StatusCodes.Status403Forbidden);
+        if (!int.TryParse(form["year"], CultureInfo.InvariantCulture, out var year)
+            || !(await years.Years(http.RequestAborted)).Contains(year))
+            return Refused(RecordRefusals.NoSuchYear, StatusCodes.Status400BadRequest);
+        return await InTurn(http, slots, async () =>
+        {
+            if (await years.Read(year, http.RequestAborted) is not { } figures)
+                return Busy(http);
+            var name = year.ToString(CultureInfo.InvariantCulture);
+            return await Send(http, $"league-{name}-as-of", $"Downloaded the archive of {name}.",
+                zip => ActivatorUtilities.CreateInstance<YearArchive>(http.RequestServices, http, reader, figures, zip).Write());
+        });
+    }
+
+    private static async Task<IResult> InTurn(HttpContext http, SemaphoreSlim slots, Func<Task<IResult>> download)
+    {
+        if (!await slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
+            return Busy(http);
+        try
+        {
+            return await download();
         }
         finally
         {
             slots.Release();
         }
+    }
+
+    private static async Task<IResult> Send(HttpContext http, string name, string audited, Func<RecordZip, Task> fill)
+    {
+        var services = http.RequestServices;
+        await services.GetRequiredService<IAudit>().Note(http.User.Caller().Member.Value, AuditActions.Exported, audited.TrimEnd());
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+        http.Response.ContentType = "application/zip";
+        http.Response.Headers.ContentDisposition =
+            string.Create(CultureInfo.InvariantCulture, $"attachment; filename=\"{name}-{California.Day(now):yyyy-MM-dd}.zip\"");
+        // It is as long as it is; a client that falls asleep is the server's usual limit to end.
+        http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
+        await RecordZip.Write(http.Response.Body, now, fill, http.RequestAborted);
+        return Results.Empty;
     }
 
     private static IResult Busy(HttpContext http)

@@ -1,8 +1,6 @@
 using System.Globalization;
-using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
-using CalCities.Collab.Files;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Meetings;
@@ -13,24 +11,15 @@ namespace CalCities.Collab.Records;
 
 /// <summary>Writes a record as a ZIP: threads to read (Markdown), the events themselves (JSON), and a note on what it is. Read from the log as it stood at one position, which the indexes have reached; a page of events is held at a time.</summary>
 internal sealed class RecordExport(
-    RecordQueries records, MeetingQueries meetings, GroupQueries groups, FileStore files, TimeProvider clock, Demonstration demo)
+    RecordQueries records, MeetingQueries meetings, GroupQueries groups, FileStore files, Demonstration demo)
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
-    public async Task Write(Stream to, RecordOf whose, Profile reader, RecordLimits limits, long head, CancellationToken cancel)
+    public async Task Write(RecordZip zip, RecordOf whose, Profile reader, RecordLimits limits, long head, CancellationToken cancel)
     {
-        await using var held = new HeldBack(to);
-        await WriteZip(held, whose, reader, limits, head, cancel);
-        await held.FlushAsync(cancel);
-    }
-
-    private async Task WriteZip(Stream to, RecordOf whose, Profile reader, RecordLimits limits, long head, CancellationToken cancel)
-    {
-        var made = clock.GetUtcNow();
         var (told, hiding) = await Untold(head, cancel);
         // A copy without caucuses goes to the city, so its clerk's own seats count for nothing.
         var appointers = await SeenAppointers.Read(whose.Omitted is null ? reader : reader with { Seats = [] }, groups);
-        await using var zip = await ZipArchive.CreateAsync(to, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, cancel);
 
         List<(StreamId Stream, ThreadRecord? Thread)> chosen = [];
         Dictionary<StreamId, UnannouncedBallots> unannounced = [];
@@ -56,7 +45,7 @@ internal sealed class RecordExport(
             chosen.Add((stream, thread));
             if (thread is null)
                 continue;
-            await using var file = await Entry(zip, $"threads/{thread.FileName(stream)}", made, cancel);
+            await using var file = await zip.Open($"threads/{thread.FileName(stream)}");
             await using var text = new StreamWriter(file, Utf8) { NewLine = "\n" };
             if (demo.IsOn)
                 await text.WriteAsync($"{Demonstration.Label}.\n\n".AsMemory(), cancel);
@@ -64,7 +53,7 @@ internal sealed class RecordExport(
         }
 
         var events = 0L;
-        await using (var file = await Entry(zip, "events.json", made, cancel))
+        await using (var file = await zip.Open("events.json"))
         {
             await using var json = new Utf8JsonWriter(file, new JsonWriterOptions { Indented = true, Encoder = Kinds.Json.Encoder });
             json.WriteStartArray();
@@ -81,10 +70,10 @@ internal sealed class RecordExport(
             json.WriteEndArray();
         }
 
-        await using (var file = await Entry(zip, "README.txt", made, cancel))
+        await using (var file = await zip.Open("README.txt"))
         {
             await using var text = new StreamWriter(file, Utf8) { NewLine = "\r\n" };
-            var note = Note(whose.Name, limits, made, told, chosen.Count(one => one.Thread is not null), events, unsearched);
+            var note = Note(whose.Name, limits, zip.Made, told, chosen.Count(one => one.Thread is not null), events, unsearched);
             await text.WriteAsync(demo.Labeled(note).ReplaceLineEndings("\r\n").AsMemory(), cancel);
         }
 
@@ -204,12 +193,5 @@ internal sealed class RecordExport(
             return "\nNo discussion was left out because its title couldn't be searched.";
         return $"\n{Plural.Of(discussions, "discussion")} couldn't be searched by title, since you may not read the title. The bill and "
             + "what the people\nin this record wrote there didn't match. To get those too, download the record without a subject.";
-    }
-
-    private static async Task<Stream> Entry(ZipArchive zip, string name, DateTimeOffset made, CancellationToken cancel)
-    {
-        var entry = zip.CreateEntry(name, CompressionLevel.Fastest);
-        entry.LastWriteTime = made;
-        return await entry.OpenAsync(cancel);
     }
 }

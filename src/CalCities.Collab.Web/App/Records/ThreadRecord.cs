@@ -35,22 +35,9 @@ internal sealed class ThreadRecord(ThreadId thread, KnownTitles titles, FileStor
     /// <summary>An event without the names of erased files.</summary>
     public KeptEvent Redacted(KeptEvent kept) => withholding.Redacted(kept.Recorded.Event) is { } redacted ? kept.With(redacted) : kept;
 
-    /// <summary>"2026-11-23 What we recommend (ab12).md": letters and digits alone, whatever the title holds.</summary>
-    public string FileName(StreamId stream)
-    {
-        var named = new StringBuilder();
-        foreach (var c in Title)
-        {
-            if (named.Length == 60)
-                break;
-            if (char.IsAsciiLetterOrDigit(c))
-                named.Append(c);
-            else if (named is { Length: > 0 } && named[^1] != ' ')
-                named.Append(' ');
-        }
-
-        return string.Create(CultureInfo.InvariantCulture, $"{California.Day(opened):yyyy-MM-dd} {$"{named}".Trim()} ({stream.Key}).md");
-    }
+    /// <summary>"2026-11-23 What we recommend (ab12).md"</summary>
+    public string FileName(StreamId stream) =>
+        string.Create(CultureInfo.InvariantCulture, $"{California.Day(opened):yyyy-MM-dd} {RecordZip.NameOf(Title)} ({stream.Key}).md");
 
     /// <summary>First reading: who wrote which post when, and what became of it.</summary>
     public async Task Survey(IAsyncEnumerable<KeptEvent> events)
@@ -131,13 +118,16 @@ internal sealed class ThreadRecord(ThreadId thread, KnownTitles titles, FileStor
             else if (Words(happened) is { } words)
                 await to.WriteLineAsync($"\n{Fenced(words)}");
             if (happened is ThreadEvent.Posted { Passage: { } passage })
-                await to.WriteLineAsync($"\nIt quotes version {Line(passage.Version)} of the bill:\n\n{Fenced(await WordsOf(passage))}");
+            {
+                var quoted = Fenced(await WordsOf(passage, files));
+                await to.WriteLineAsync($"\nIt quotes version {Line(passage.Version)} of the bill:\n\n{quoted}");
+            }
         }
     }
 
     private string NameOf(Attachment file) => withholding.Files.ContainsKey(file.Hash) ? "a file" : Line(file.Name);
 
-    private async Task<string> WordsOf(Passage passage)
+    internal static async Task<string> WordsOf(Passage passage, FileStore files)
     {
         var text = await files.ReadBillText(passage.Text, CancellationToken.None) is { } stored ? new BillParagraphs(stored) : null;
         return text?.WholeWords(passage.Start, passage.Length) is { } stretch ? text.Quote(stretch) : "(not found in the bill's text)";

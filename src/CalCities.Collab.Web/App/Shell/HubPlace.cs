@@ -1,4 +1,5 @@
 using CalCities.Collab.Accounts;
+using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Shell;
@@ -50,6 +51,10 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.League, "Resolutions", "/resolutions", "For the annual conference"),
         new(PlaceKind.League, "News", "/news", "The league’s announcements"),
         new(PlaceKind.League, "About the league", "/welcome", "Its priorities, wins and magazine"),
+        new(PlaceKind.League, "Your city’s year", "/year", "Its seats, attendance, posts, letters and calls")
+        {
+            IsFor = profile => YearRights.CityOf(profile) is not null,
+        },
         new(PlaceKind.League, "Who to ask", "/contact", "Contact league staff"),
 
         new(PlaceKind.Personal, "Your account", "/me", "Contact details, sign-in, calendar and phone"),
@@ -103,6 +108,10 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Staff, "Rosters", "/admin/rosters", "People and seats") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Public pages and applications", "/admin/front", "News, library and filings") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Weekly email", "/admin/week", "Add a paragraph and preview it") { IsFor = IsStaff },
+        new(PlaceKind.Staff, "The league’s year", "/admin/year", "Wins and losses, every city’s figures, and the archive")
+        {
+            IsFor = YearRights.MaySeeLeague,
+        },
         new(PlaceKind.Staff, "Standing notices", "/admin/notices", "What every agenda prints")
         {
             IsFor = profile => LetterheadRights.Edit.Allows(Relations.Of(profile)),

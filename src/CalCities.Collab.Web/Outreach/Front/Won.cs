@@ -33,11 +33,11 @@ public sealed record Won(int Year, string? Figure, string Title, string Summary,
         return new(win.Year, figure, row.Text.Title, row.Text.Summary, row.Address());
     }
 
-    private static string? ResultOf(PublicBill bill) => (Score.IsSupported(bill), bill.Fate) switch
+    private static string? ResultOf(PublicBill bill) => (bill.IsWin, bill.Fate) switch
     {
         (true, Fate.Law) => "New law",
-        (false, Fate.Vetoed) => "Vetoed",
-        (false, Fate.Died) => "Stopped",
+        (true, Fate.Vetoed) => "Vetoed",
+        (true, Fate.Died) => "Stopped",
         _ => null,
     };
 

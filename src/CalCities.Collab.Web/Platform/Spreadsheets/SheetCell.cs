@@ -10,7 +10,12 @@ public sealed record SheetCell(string Text)
 
     public bool HasTime { get; private init; }
 
+    /// <summary>Null unless a spreadsheet is to sum and sort it as a number.</summary>
+    public int? Count { get; private init; }
+
     public static implicit operator SheetCell(string? text) => new(text ?? "");
+
+    public static SheetCell OfCount(int count) => new(count.ToString(CultureInfo.InvariantCulture)) { Count = count };
 
     public static SheetCell OfDay(DateOnly? day) => day is { } known
         ? new(known.ToString("O", CultureInfo.InvariantCulture)) { Date = known.ToDateTime(TimeOnly.MinValue) }

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Spreadsheets;
 /// <summary>A sheet to write, with each column's width in characters.</summary>
 internal sealed record WrittenSheet(string Name, IEnumerable<IEnumerable<SheetCell>> Rows, IEnumerable<int> Widths);
 
-/// <summary>Writes Excel workbooks (.xlsx). Every cell is a text or a date, so none is taken for a formula.</summary>
+/// <summary>Writes Excel workbooks (.xlsx). Every cell is a text, a count or a date, so none is taken for a formula.</summary>
 internal static class WorkbookWriter
 {
     public const string ContentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
@@ -55,13 +55,16 @@ internal static class WorkbookWriter
             new CellFormat { NumberFormatId = 14, ApplyNumberFormat = true },
             new CellFormat { NumberFormatId = 22, ApplyNumberFormat = true }));
 
-    private static Cell Of(SheetCell cell) => cell.Date is { } date
-        ? new() { CellValue = new(date.ToOADate()), StyleIndex = cell.HasTime ? TimeStyle : DayStyle }
-        : new()
+    private static Cell Of(SheetCell cell) => cell switch
+    {
+        { Date: { } date } => new() { CellValue = new(date.ToOADate()), StyleIndex = cell.HasTime ? TimeStyle : DayStyle },
+        { Count: { } count } => new() { CellValue = new(count) },
+        _ => new()
         {
             DataType = CellValues.InlineString,
             InlineString = new() { Text = new(PlainText.ForXml(cell.Text)) { Space = SpaceProcessingModeValues.Preserve } },
-        };
+        },
+    };
 
     private static Sheet Add(WorkbookPart book, uint number, WrittenSheet sheet)
     {

@@ -7,6 +7,7 @@ using CalCities.Collab.BillLists;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Following;
+using CalCities.Collab.Front;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
@@ -181,6 +182,49 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.DoesNotContain($"\"{caucus}\"", record, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Nothing_that_she_does_in_the_caucus_changes_her_citys_year_or_reaches_the_archive()
+    {
+        var before = await YearOf("Point Arena");
+        await Plant("seacliff", "Point Arena", isRosterPrivate: true);
+        var (open, moved) = (new ThreadId("open-seacliff"), new ThreadId("moved"));
+        foreach (var thread in new[] { open, moved })
+        {
+            await Do(her, caucus, new GroupCommand.AgreeToBeNamed(thread));
+            await Do(her, thread, Opening(caucus, Readers.AllMembers, Secret));
+        }
+
+        await Do(new("staff"), moved, new ThreadCommand.Move(new("eq")));
+        foreach (var voter in new[] { chair, her })
+            await Do(voter, Election, new ElectionCommand.Cast(1, [[1]], null));
+        await Do(new("staff"), Election, new ElectionCommand.Close(1));
+        await Do(new("staff"), Election, new ElectionCommand.Declare(1));
+        Assert.Equal(before, await YearOf(city));
+
+        // A seat that the caucus gives her in a committee is public, but not who gave it.
+        var (committee, staff) = (new GroupId("third-panel"), new MemberId("staff"));
+        await Do(staff, committee, new GroupCommand.Found("Third panel", GroupKind.PolicyCommittee, ""));
+        await Do(staff, committee, new GroupCommand.Allot(new(caucus.Value), 1));
+        await Do(chair, committee, new GroupCommand.Appoint(her, Role.Member, new(caucus.Value), null, NextTerm: false));
+        Assert.NotEqual(before, await YearOf(city));
+
+        var archive = await Download(new("clerk"), "/admin/year", ("year", "2026"));
+        Assert.Contains("sb594-landfills", archive, StringComparison.Ordinal);
+        Assert.All([caucus.Value, Secret], word => Assert.DoesNotContain(word, archive, StringComparison.OrdinalIgnoreCase));
+
+        // Her city's row as staff's page shows it, and as her city's does.
+        async Task<string> YearOf(string home)
+        {
+            var mayor = await hub.Join("mayor-by-the-sea", "Mayor", home, Duty.None);
+            await hub.CaughtUp();
+            using HttpClient staffs = await hub.BrowserOf("staff"), own = await hub.BrowserAs(mayor);
+            using var all = await staffs.Read($"/admin/year?q={home}");
+            using var page = await own.Read("/year");
+            var row = all.QuerySelectorAll("tbody tr").Single(one => one.TextContent.Contains(home, StringComparison.Ordinal));
+            return row.TextContent + page.QuerySelector("main table")!.TextContent;
+        }
+    }
+
     private static ThreadCommand.Open Opening(GroupId group, Readers readers, string words) =>
         new(group, null, words, readers) { FirstPost = new(new("first"), null, null, Stance.None, words, []) };
 
@@ -264,7 +308,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         string[] ofHer =
         [
             $"/people/{her}", $"/directory?q={city}", $"/cities/{Cities.CityId.OfName(city)}", $"/search?q={city}",
-            $"/threads/new?to={her}", $"/api/v1/members/{her}", $"/api/v1/search?q={city}",
+            "/year", $"/admin/year?q={city}", $"/threads/new?to={her}", $"/api/v1/members/{her}", $"/api/v1/search?q={city}",
         ];
 
         HashSet<string> found = [];

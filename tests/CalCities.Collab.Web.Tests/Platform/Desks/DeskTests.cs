@@ -48,8 +48,8 @@ public sealed class DeskPagesTests
 
         Assert.Equal(
             [
-                "/admin/accounts", "/admin/audit", "/admin/positions", "/admin/rosters", "/alerts/{Bill}/answers", "/bills/desk",
-                "/letters/{Bill}/cities", "/meetings/{Id}/ready",
+                "/admin/accounts", "/admin/audit", "/admin/positions", "/admin/rosters", "/admin/year", "/alerts/{Bill}/answers",
+                "/bills/desk", "/letters/{Bill}/cities", "/meetings/{Id}/ready",
             ],
             desks.Select(page => page.GetCustomAttribute<RouteAttribute>()!.Template).Order());
         Assert.All(desks, page => Assert.True(page.IsDefined(typeof(ExcludeFromInteractiveRoutingAttribute))));

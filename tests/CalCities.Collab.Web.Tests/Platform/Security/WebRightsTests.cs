@@ -33,7 +33,7 @@ public sealed class WebRightsTests
             "/invitation", "/me/passkeys", "/me/passkeys/options", "/signin/code", "/signin/demo", "/signin/link", "/signin/mail",
             "/signin/passkey", "/signin/passkey/options", "/signout",
         ];
-        string[] downloads = ["/cities/{slug}/record/download", "/letters/{bill}/record", "/me/record/download"];
+        string[] downloads = ["/admin/year/download", "/cities/{slug}/record/download", "/letters/{bill}/record", "/me/record/download"];
         // The upload checks the form's token itself, as the file arrives. The others take JSON, or have a secret in their address.
         string[] withoutToken =
         [

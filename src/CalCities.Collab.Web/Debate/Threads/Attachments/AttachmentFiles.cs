@@ -18,6 +18,11 @@ internal static class AttachmentFiles
         return new(await files.Save(KindOf(thread, author, format), stored, cancel), FileNames.Safe(name, format), format, stored.Length);
     }
 
+    /// <summary>Null if it was erased. The caller checks who may read it.</summary>
+    public static Task<byte[]?> ReadAttachment(
+        this FileStore files, ThreadId thread, MemberId author, Attachment file, CancellationToken cancel) =>
+        files.Read(KindOf(thread, author, file.Format), file.Hash, cancel);
+
     /// <summary>False if a draft has waited so long that its file is gone.</summary>
     public static Task<bool> RenewAttachment(this FileStore files, ThreadId thread, MemberId author, Attachment file) =>
         files.Renew(KindOf(thread, author, file.Format), file.Hash, CancellationToken.None);

@@ -32,7 +32,7 @@ public static class MeetingFiles
             });
     }
 
-    private static async Task<Paper> MinutesOf(MeetingView view, HttpContext http)
+    internal static async Task<Paper> MinutesOf(MeetingView view, HttpContext http)
     {
         var services = http.RequestServices;
         var paper = view.Plan!.Minutes.AreTheLog
@@ -42,7 +42,7 @@ public static class MeetingFiles
         return cited.WithHead(await LedgerOf(http), view.Meeting.Stream);
     }
 
-    private static async Task<LedgerView> LedgerOf(HttpContext http) =>
+    internal static async Task<LedgerView> LedgerOf(HttpContext http) =>
         await http.RequestServices.GetRequiredService<LedgerReader>().For(await http.Viewer(), http.RequestAborted);
 
     private static async Task<Paper> LogOf(MeetingView view, HttpContext http) => MinutesText.LogOf(view, await NamesOf(view, http));

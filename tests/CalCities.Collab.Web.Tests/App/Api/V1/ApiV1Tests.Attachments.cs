@@ -31,8 +31,8 @@ public sealed partial class ApiV1Tests
         var reader = new Viewer(new(author), new Profile("Mayor", "Davis", Duty.None, []));
         var head = await hub.Services.GetRequiredService<RecordQueries>().Head(cancel);
         using var written = new MemoryStream();
-        await hub.Services.GetRequiredService<RecordExport>()
-            .Write(written, RecordOf.Person(reader), reader.Profile, new RecordLimits(null, null, ""), head, cancel);
+        await RecordZip.Write(written, TestClock.Now, record => hub.Services.GetRequiredService<RecordExport>()
+            .Write(record, RecordOf.Person(reader), reader.Profile, new RecordLimits(null, null, ""), head, cancel), cancel);
 
         await using var zip = new ZipArchive(new MemoryStream(written.ToArray()));
         var thread = zip.Entries.Single(entry => entry.Name.Contains(WithPassages, StringComparison.Ordinal));
