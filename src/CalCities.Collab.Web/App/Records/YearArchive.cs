@@ -55,18 +55,13 @@ internal sealed class YearArchive(
                 continue;
             var day = California.Day(ActionMinutes.Began(view));
             var folder = Invariant($"meetings/{day:yyyy-MM-dd} {id}");
-            List<PaperRun> line = [new($"{California.Date(day)}, {plan.GroupName}: {plan.Title}. ")];
-            if (plan.Minutes.Approved is null)
-            {
-                line.Add(new("Minutes not approved yet"));
-            }
-            else
-            {
-                var minutes = await MeetingFiles.MinutesOf(view, http);
-                line.Add(await AddPage($"{folder}/minutes.html", minutes, "Minutes"));
-                line.AddRange(new(" · "), await AddFile($"{folder}/minutes.pdf", press.Print(minutes), "Minutes as PDF"));
-            }
-
+            var (minutes, name) = (await MeetingFiles.MinutesOf(view, http), plan.Minutes.Approved is null ? "Draft minutes" : "Minutes");
+            var group = plan.Title.Contains(plan.GroupName, StringComparison.Ordinal) ? "" : $"{plan.GroupName}: ";
+            List<PaperRun> line =
+            [
+                new($"{California.Date(day)}, {group}{plan.Title}. "), await AddPage($"{folder}/minutes.html", minutes, name),
+                new(" · "), await AddFile($"{folder}/minutes.pdf", press.Print(minutes), $"{name} as PDF"),
+            ];
             if (view.Session is { Results.IsEmpty: false })
             {
                 var votes = ResultPaper.Of(view, await MeetingFiles.LedgerOf(http));

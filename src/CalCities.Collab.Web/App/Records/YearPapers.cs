@@ -23,8 +23,8 @@ internal static class YearPapers
         new(Invariant($"The league in {figures.Year}"),
         [
             PaperPart.Plain($"Made on {California.Appointment(made)}, with every correction until then."),
-            PaperPart.Plain("It leaves out caucuses, posts that were withdrawn, hidden or withheld, unsent letters, staff’s advice, "
-                + "and minutes that are not approved yet. It has discussions that only their group can read, so don’t publish it whole."),
+            PaperPart.Plain("It leaves out caucuses, posts that were withdrawn, hidden or withheld, unsent letters and staff’s advice. "
+                + "It has discussions that only their group can read, so don’t publish it whole."),
             new PaperPart.Heading(1, "Figures"),
             new PaperPart.Points(false, [[Link(figures.Record, "results.html")], [Link("Every city’s figures as CSV", "cities.csv")]]),
             .. sections.SelectMany(section => new PaperPart[]

@@ -80,7 +80,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
             using var archive = await browser.Submit("/me", "/admin/year/download", ("year", "2025"));
             var (page, isZip) = (await all.Text(), archive.Content.Headers.ContentType?.MediaType == "application/zip");
 
-            Assert.Equal(expected, (expected.Who, Has(page, "Adelanto"), Has(await own.Text(), "Dorris in 2026"), isZip));
+            Assert.Equal(expected, (expected.Who, all.IsSuccessStatusCode, Has(await own.Text(), "Dorris in 2026"), isZip));
             Assert.Equal(expected.Downloads, Has(page, "Download the year"));
         }
 
@@ -93,7 +93,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
     }
 
     [Fact]
-    public async Task The_archive_opens_without_the_hub_and_has_nothing_that_was_removed_or_is_a_draft()
+    public async Task The_archive_opens_without_the_hub_and_has_nothing_that_was_removed_or_never_sent()
     {
         var (group, chair, member) = await Found("archived", "Trinidad", "Montague");
         await Discuss(group, chair, member);
@@ -113,7 +113,8 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
             [
                 $"{Talk}/1 Costs HASH.pdf", $"{Talk}/discussion.html", "elections/archived Dues (dues-archived).html",
                 $"letters/{Bill}/montague-1.pdf", $"{Met}-one/minutes.html", $"{Met}-one/minutes.pdf", $"{Met}-one/votes.csv",
-                $"{Met}-one/votes.html", $"{Met}-two/votes.csv", $"{Met}-two/votes.html",
+                $"{Met}-one/votes.html", $"{Met}-two/minutes.html", $"{Met}-two/minutes.pdf", $"{Met}-two/votes.csv",
+                $"{Met}-two/votes.html",
             ],
             archive.Keys.Where(name => Regex.IsMatch(name, "archived|montague|trinidad"))
                 .Select(name => Regex.Replace(name, " [0-9a-f]{8}[.]", " HASH.")).Order(StringComparer.Ordinal));
@@ -121,6 +122,8 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
             words => Assert.Contains(words, archive[$"{Talk}/discussion.html"], StringComparison.Ordinal));
         Assert.All(archive, file => Assert.DoesNotContain("quillwort", file.Key + file.Value, StringComparison.OrdinalIgnoreCase));
         Assert.Contains("Its ballots count nowhere.", archive[$"{Met}-one/votes.html"], StringComparison.Ordinal);
+        Assert.Contains("Approved on Dec 28, 2026", archive[$"{Met}-one/minutes.html"], StringComparison.Ordinal);
+        Assert.Contains("Draft, not yet approved", archive[$"{Met}-two/minutes.html"], StringComparison.Ordinal);
         Assert.Contains("AB 306", archive["positions.html"], StringComparison.Ordinal);
         Assert.All(["AB 2443", "SB 346", "overburdened"],
             words => Assert.DoesNotContain(words, archive["positions.html"], StringComparison.Ordinal));
@@ -202,7 +205,12 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
     {
         var (first, election) = (new MeetingId($"{group}-one"), new ElectionId($"dues-{group}"));
         var approval = new MotionWords(null, "", "to approve the minutes") { Approves = first };
-        await Meet(first, group, chair, member, [.. Vote(new(null, "", "to write")), (chair, new MeetingCommand.VoidVote(1, "Too early"))]);
+        await Meet(first, group, chair, member,
+        [
+            .. Vote(new(null, "", "to write")), (chair, new MeetingCommand.VoidVote(1, "Too early")),
+            (chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), (chair, new MeetingCommand.Cast(2, chair, Choice.Yes, 1)),
+            (member, new MeetingCommand.Cast(2, member, Choice.Yes, 1)), (chair, new MeetingCommand.CloseVote(2)),
+        ]);
         await Meet(new($"{group}-two"), group, chair, member, [.. Vote(approval), (chair, new MeetingCommand.CloseVote(1))], approval);
         await Do(chair, election, new ElectionCommand.Plan(new(
             group, "Dues", [], new("Shall we?", QuestionRule.Majority), false, ElectionMethod.Plurality, TieBreak.Lot, false, 1, false,

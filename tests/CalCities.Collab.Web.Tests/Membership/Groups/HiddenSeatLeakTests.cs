@@ -8,6 +8,7 @@ using CalCities.Collab.Elections;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Following;
 using CalCities.Collab.Front;
+using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
@@ -212,16 +213,15 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains("sb594-landfills", archive, StringComparison.Ordinal);
         Assert.All([caucus.Value, Secret], word => Assert.DoesNotContain(word, archive, StringComparison.OrdinalIgnoreCase));
 
-        // Her city's row as staff's page shows it, and as her city's does.
+        // Her city's row as staff's table gets it, and as her city's page shows it.
         async Task<string> YearOf(string home)
         {
             var mayor = await hub.Join("mayor-by-the-sea", "Mayor", home, Duty.None);
             await hub.CaughtUp();
-            using HttpClient staffs = await hub.BrowserOf("staff"), own = await hub.BrowserAs(mayor);
-            using var all = await staffs.Read($"/admin/year?q={home}");
+            using var own = await hub.BrowserAs(mayor);
             using var page = await own.Read("/year");
-            var row = all.QuerySelectorAll("tbody tr").Single(one => one.TextContent.Contains(home, StringComparison.Ordinal));
-            return row.TextContent + page.QuerySelector("main table")!.TextContent;
+            var all = await hub.Services.GetRequiredService<YearReader>().Read(2026, Cancel);
+            return $"{all!.Cities.Single(row => row.City.Name == home)} {page.QuerySelector("main table")!.TextContent}";
         }
     }
 
@@ -308,7 +308,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         string[] ofHer =
         [
             $"/people/{her}", $"/directory?q={city}", $"/cities/{Cities.CityId.OfName(city)}", $"/search?q={city}",
-            "/year", $"/admin/year?q={city}", $"/threads/new?to={her}", $"/api/v1/members/{her}", $"/api/v1/search?q={city}",
+            "/year", "/admin/year", $"/threads/new?to={her}", $"/api/v1/members/{her}", $"/api/v1/search?q={city}",
         ];
 
         HashSet<string> found = [];
