@@ -34,7 +34,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         ["clerk"] =
         [
             "/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record", "/admin/notices",
-            "/meetings/rt-last/paper", "/meetings/rt-last/correct", "/meetings/rt-last/statement", "/admin/year?year=2025",
+            "/meetings/rt-last/paper", "/meetings/rt-last/correct", "/meetings/rt-last/statement",
         ],
         ["staff"] =
         [

@@ -43,6 +43,25 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task The_clerk_reads_a_years_results_exports_a_city_that_did_nothing_and_downloads_the_year()
+    {
+        await using var clerk = await chromium.Visit(hub.Address);
+        await clerk.SignIn("clerk", "/admin/year?year=2025");
+        await Filter(clerk, "adelanto", 1);
+        await Expect(clerk.Page.Locator("#results")).ToHaveTextAsync("2 wins, 2 losses");
+        await Judge(clerk, "year");
+
+        var book = await clerk.Page.RunAndWaitForDownloadAsync(() => OnPage.Button(clerk, "Export Excel").PressAsync("Enter"));
+        var archive = await clerk.Page.RunAndWaitForDownloadAsync(() => OnPage.Button(clerk, "Download the year").PressAsync("Enter"));
+
+        var content = await File.ReadAllBytesAsync(await book.PathAsync(), TestContext.Current.CancellationToken);
+        var rows = Spreadsheets.Sheets.Of(content)[0].Rows;
+        Assert.Equal("Adelanto,San Bernardino,Desert-Mountain,0,0,0,0,0,0,0,No activity", string.Join(',', rows[^1].Cells));
+        Assert.StartsWith("demo-league-2025-as-of-", archive.SuggestedFilename, StringComparison.Ordinal);
+        await clerk.Leave();
+    }
+
+    [Fact]
     public async Task An_account_is_suspended_in_a_dialog_and_the_audit_finds_it_by_person_and_day()
     {
         await using var admin = await chromium.Visit(hub.Address);

@@ -18,7 +18,7 @@ internal sealed class YearReader(
     private static readonly string[] Indexes =
     [
         YearQueries.Index, GroupQueries.Index, MeetingQueries.Index, RecordQueries.Index, "attendance", "cities", "public-bills", "letters",
-        "alerts",
+        "city-actions",
     ];
 
     /// <summary>The years to choose from, the present one first.</summary>

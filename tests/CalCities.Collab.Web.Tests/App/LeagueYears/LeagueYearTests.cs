@@ -245,14 +245,16 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
         await hub.CaughtUp();
     }
 
-    /// <summary>The chair's letter is marked as sent by mistake, and she calls. The member writes, and meets a legislator.</summary>
+    /// <summary>The chair's letter is marked by mistake, and she calls. The member visits, and her letter is reported twice.</summary>
     private async Task Advocate(MemberId chair, MemberId member)
     {
         await Write(chair, "Isleton", isSent: true);
         await Do(chair, CityLettersId.Of(new("isleton"), Bill), new LetterCommand.MarkUnsent(1));
         await Write(member, "Tehama", isSent: true);
-        var alert = AlertId.Of(Bill);
-        await Do(Staff, alert, new AlertCommand.Call("Call.", TestClock.Now.AddDays(2), ["Two cities"], [new(chair, ""), new(member, "")]));
+        var (alert, colleague) = (AlertId.Of(Bill), await hub.Join("manager-of-tehama", "City Manager", "Tehama", Duty.None));
+        AskedMember[] asked = [new(chair, ""), new(member, ""), new(colleague, "")];
+        await Do(Staff, alert, new AlertCommand.Call("Call or write.", TestClock.Now.AddDays(2), ["Two cities"], [.. asked]));
+        await Do(colleague, alert, new AlertCommand.Answer(1, AlertAnswer.LetterSent));
         await Do(chair, alert, new AlertCommand.Answer(1, AlertAnswer.Called));
         await Do(member, alert, new AlertCommand.Answer(1, AlertAnswer.Met));
     }
