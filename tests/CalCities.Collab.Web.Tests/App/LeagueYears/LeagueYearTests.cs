@@ -52,8 +52,9 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
             Assert.Contains(figures.Cities, row => row.Activity == CityYear.Nothing);
         }
 
-        Assert.Equal(["1", "1", "1", "1", "0", "1", "0"], await OwnFigures(chair));
-        Assert.Equal(["1", "1", "0", "2", "1", "0", "1"], await OwnFigures(member));
+        // Each city also has its delegate's seat.
+        Assert.Equal(["2", "1", "1", "1", "0", "1", "0"], await OwnFigures(chair));
+        Assert.Equal(["2", "1", "0", "2", "1", "0", "1"], await OwnFigures(member));
 
         static string Line(CityYear row) => $"{row.City.Name}: {string.Join(' ', CityYear.Figures.Select(figure => figure.Of(row)))}";
     }
@@ -163,7 +164,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
         var group = new GroupId(name);
         var chair = await hub.Join($"chair-of-{name}", "Mayor", chairsCity, Duty.None);
         var member = await hub.Join($"member-of-{name}", "Mayor", membersCity, Duty.None);
-        await Do(Staff, group, new GroupCommand.Found(name, GroupKind.PolicyCommittee, ""));
+        await Do(Staff, group, new GroupCommand.Found(name, GroupKind.Department, ""));
         await Do(Staff, group, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Order = RulesOfOrder.RobertSmallBoard }));
         await Do(Staff, group, new GroupCommand.FillSeat(chair, Role.Chair));
         await Do(Staff, group, new GroupCommand.FillSeat(member, Role.Member));
