@@ -96,10 +96,10 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
     [Fact]
     public async Task The_archive_opens_without_the_hub_and_has_nothing_that_was_removed_or_never_sent()
     {
-        var (group, chair, member) = await Found("archived", "Trinidad", "Montague");
+        var (group, chair, member) = await Found("archived", "Tulelake", "Montague");
         await Discuss(group, chair, member);
         await Decide(group, chair, member);
-        await Write(chair, "Trinidad", isSent: false);
+        await Write(chair, "Tulelake", isSent: false);
         await Write(member, "Montague", isSent: true);
         var position = PositionId.Of(new BillId("202520260AB2443"));
         var entered = await Do(Staff, position, new PositionCommand.TakeUnderPolicy(new(Position.Oppose, "", ""), "Local control"));
@@ -117,7 +117,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
                 $"{Met}-one/votes.html", $"{Met}-two/minutes.html", $"{Met}-two/minutes.pdf", $"{Met}-two/votes.csv",
                 $"{Met}-two/votes.html",
             ],
-            archive.Keys.Where(name => Regex.IsMatch(name, "archived|montague|trinidad"))
+            archive.Keys.Where(name => Regex.IsMatch(name, "archived|montague|tulelake"))
                 .Select(name => Regex.Replace(name, " [0-9a-f]{8}[.]", " HASH.")).Order(StringComparer.Ordinal));
         Assert.All(["Kept words", "Corrected words", "Restored words", "Water &lt;b&gt;first"],
             words => Assert.Contains(words, archive[$"{Talk}/discussion.html"], StringComparison.Ordinal));
