@@ -11,6 +11,7 @@ public sealed partial class StaticFormsTests
         [
             "Accounts/MePage.razor 1", "Demo/PersonaPicker.razor 1", "Demo/TourButton.razor 1",
             "Extracts/ImportsPage.razor 1",
+            "LeagueYears/LeagueYearPage.razor 1",
             "Letters/BillLettersPage.razor 1", "Records/CityRecordPage.razor 1", "Records/MyRecordPage.razor 1",
             "Shell/MainLayout.razor 1", "Shell/PostAnswer.razor 1", "Shell/PostForm.razor 1",
             "SignIn/CodePage.razor 1", "SignIn/LinkForm.razor 1", "SignIn/WaysToSignIn.razor 2",
