@@ -1,5 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Voting;
 
@@ -30,6 +31,17 @@ public sealed class PositionNoticesTests
             $"tell (followers/bill/{Bill} and linked areas/{Bill}): The league took a position on AB 831.",
             "restore position/1",
         ], Lines(Taken));
+
+    [Fact]
+    public void A_vote_in_the_hub_is_told_to_those_who_debated_unless_they_sit_in_the_body()
+    {
+        var motion = new BodyMotion(GroupId.Board, "Board of Directors", GroupPower.Decides, new("june"), 1, 1, 1);
+        var vote = new PositionCommand.Resolve(motion, new(Position.Oppose, "", ""), ResolutionStatus.Adopted, By.Start);
+
+        Assert.Contains(
+            $"tell participants/{Bill} except ((followers/bill/{Bill} and linked areas/{Bill}) and seats/board): "
+            + "The league took a position on AB 831.", Lines(Taken.When(vote, By.Rule).After), StringComparer.Ordinal);
+    }
 
     [Theory]
     [InlineData(Position.Oppose, "Oppose (under existing policy)")]
