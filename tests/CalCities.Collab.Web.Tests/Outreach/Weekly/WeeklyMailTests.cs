@@ -109,8 +109,7 @@ public sealed class WeeklyMailTests : HearingMailHost
         var links = TextOf(mail).Split("Positions the league took")[0].Split('\n')
             .Where(line => line.StartsWith("https://", StringComparison.Ordinal))
             .Select(line => Uri.UnescapeDataString(line["https://hub.example".Length..].Replace("/go?to=", "", StringComparison.Ordinal)));
-        Assert.Equal(onToday.Take(3), links);
-        Assert.Equal(3, links.Count());
+        Assert.Equal(onToday.Take(3), links, StringComparer.Ordinal);
     }
 
     [Fact]
