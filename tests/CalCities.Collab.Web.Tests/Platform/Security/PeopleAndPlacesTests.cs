@@ -55,7 +55,9 @@ public sealed class PeopleAndPlacesTests : IAsyncLifetime
                 HttpStatusCode.Forbidden => "no access",
                 _ => "in",
             };
-            var due = row.Allows(kinds) ? "in" : slug is null || !page && path.StartsWith("/api", StringComparison.Ordinal) ? "sign in" : "no access";
+            // The gate knows no group, so the clerk of one committee is not the league's clerk there.
+            var isAllowed = row.Allows(slug == "eq-clerk" ? ActorKinds.OtherMember : kinds);
+            var due = isAllowed ? "in" : slug is null || !page && path.StartsWith("/api", StringComparison.Ordinal) ? "sign in" : "no access";
             if (came != due)
                 wrong.Add($"{slug ?? "anonymous"} at {path}: {came} ({(int)answer.StatusCode}), not {due}");
             if ((await answer.Text()).Contains(Secret, StringComparison.Ordinal) && !ThreadRights.Write.Allows(kinds))
