@@ -10,7 +10,7 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
     private const string Mayor = "gtlr-member-11";
 
     [Fact]
-    public async Task Staff_ask_a_city_to_act_and_its_mayor_finds_it_on_Today_and_answers()
+    public async Task Staff_ask_for_a_letter_and_a_mayor_goes_from_Today_to_its_draft_and_sends_it()
     {
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff");
@@ -22,22 +22,33 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Take the position" }).ClickAsync();
         await OnPage.Part(staff, "The league’s position").WaitForAsync();
         await OnPage.FromStaffMenu(staff, "Ask cities to act");
-        await staff.Page.GetByLabel("What should they do?").FillAsync("Call your assembly member.");
-        await staff.Page.GetByLabel("Deadline").FillAsync(TestClock.Now.AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        // The form starts on the next letter, and on a deadline before its hearing.
+        await staff.Page.GetByLabel("What should they do?").FillAsync("Tell them what it costs.\nQuestions: 916-555-0199");
         await staff.Page.GetByLabel("Cities, separated by commas").FillAsync(Demo.Personas.Find(Mayor)!.City!);
         // As long as a hand takes: leaving the field brings a line that says whom it goes to, above the button.
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Send the alert" }).ClickAsync(new() { Delay = 300 });
         await Assertions.Expect(staff.Page.GetByText("Sent to their inbox, their Today page and their email.")).ToBeVisibleAsync();
         await hub.CaughtUp();
 
-        await using var mayor = await chromium.Visit(hub.Address);
+        await using var mayor = await chromium.Visit(hub.Address, new(390, 844));
         await mayor.SignIn(Mayor);
-        await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }).ClickAsync();
-        await mayor.Page.GetByRole(AriaRole.Button, new() { Name = "Called" }).ClickAsync();
-        await Assertions.Expect(mayor.Page.GetByText("Thank you. League staff can see your response.")).ToBeVisibleAsync();
+        var toDo = mayor.Page.Locator(".queue a.btn", new() { HasText = "letter: SB 569" });
+        await toDo.ClickAsync();
+        await Assertions.Expect(mayor.Page.GetByRole(AriaRole.Link, new() { Name = "916-555-0199" }))
+            .ToHaveAttributeAsync("href", "tel:+19165550199");
+        await mayor.Page.GetByLabel("What your city asks, and why").FillAsync("It saves us a year.");
+        await mayor.Page.GetByLabel("Authority for this position").SelectOptionAsync("Platform");
+        await mayor.Page.GetByLabel("Date of the council’s action").FillAsync("2025-01-21");
+        await OnPage.Press(mayor, "Finish the letter");
+        await Assertions.Expect(mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Download it to sign" })).ToBeVisibleAsync();
         Assert.Empty(await mayor.SeriousBarriers());
+        await OnPage.Press(mayor, "Mark as sent");
+        await Assertions.Expect(mayor.Page.GetByText("Every member can read it now.")).ToBeVisibleAsync();
+        await mayor.Page.GoBackAsync();
+        await Assertions.Expect(mayor.Page.GetByRole(AriaRole.Heading, new() { Name = "Needs you" })).ToBeVisibleAsync();
+        await Assertions.Expect(toDo).ToHaveCountAsync(0);
 
-        await Assertions.Expect(staff.Page.GetByText("Responses by division: 1 of")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.GetByText("Responses by division: 0 of")).ToHaveCountAsync(0);
         Assert.Empty(await staff.SeriousBarriers());
         await staff.Leave();
         await mayor.Leave();

@@ -32,7 +32,7 @@ public sealed class CountTests(Chromium chromium)
         // Three presses: the notice, the number, and "I called".
         await using var mayor = await chromium.Visit(host.Address, new(390, 844));
         await mayor.SignIn("eq-chair", "/inbox");
-        await (await OnPage.InInbox(mayor, mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }))).ClickAsync();
+        await (await OnPage.InInbox(mayor, mayor.Page.Locator($".queue a.btn[href^='/alerts/{Bill}']"))).ClickAsync();
         await Expect(mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Call the Capitol" }))
             .ToHaveAttributeAsync("href", "tel:+19165550104");
         await mayor.Page.GetByRole(AriaRole.Button, new() { Name = "I called" }).ClickAsync();

@@ -38,8 +38,8 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(official.Page.GetByText("Saved.", new() { Exact = true })).ToBeVisibleAsync();
         await official.Page.GetByLabel("Authority for this position").SelectOptionAsync("Council");
         await official.Page.GetByLabel("Date of the council’s action").FillAsync("2025-03-04");
-        await Assertions.Expect(official.Page.Locator("#missing")).ToHaveTextAsync("Still empty: who signs.");
-        await official.Page.GetByLabel("Signer’s name and title").FillAsync("Mayor");
+        await Assertions.Expect(official.Page.GetByLabel("Signer’s name and title")).ToHaveValueAsync("Mayor");
+        await Assertions.Expect(official.Page.Locator("#missing")).ToHaveCountAsync(0);
         Assert.Empty(await official.SeriousBarriers());
         // What was saved before the preview heard of it stands there all the same.
         await Assertions.Expect(official.Page.Locator(".sheet-of-paper")).ToContainTextAsync("Mayor");

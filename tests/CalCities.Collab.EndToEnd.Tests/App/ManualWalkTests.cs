@@ -44,13 +44,12 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
     {
         await using var staff = await Reader("staff", Opposed);
         await staff.Press("Staff", "Ask cities to act");
-        await staff.Fill("What should they do?", "Call your assembly member.");
-        await staff.Fill("Deadline", Day(20));
+        await staff.Fill("What should they do?", "Tell the committee what it would cost.");
         await staff.Page.GetByLabel("Cities, separated by commas").FillAsync(Demo.Personas.Find("eq-member-39")!.City!);
         await staff.Press("Send the alert");
         await staff.Sees("Responses by person");
         await using var member = await Reader("eq-member-39");
-        await member.Press("Respond", "Called");
+        await member.Press("Write letter", "We sent our own letter, or can’t send one", "We sent our own letter");
         await staff.Finds("Responses by division: 1 of");
         await staff.Press("Withdraw", "Bills");
         await staff.PressUnderMore("Enter a rulemaking or other measure");

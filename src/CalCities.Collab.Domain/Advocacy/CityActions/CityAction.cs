@@ -92,7 +92,7 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     public bool Holds(PositionFact? league, ImmutableArray<BillPrint> prints) =>
         (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
 
-    /// <summary>Whether it is the letter that a request asks for. A call is each official's own, so it answers nothing for others.</summary>
+    /// <summary>Whether it is the letter that a request asks for. A call is each official's own, and answers for no other.</summary>
     public bool Answers(CityRequest request, ImmutableArray<BillPrint> prints)
     {
         if (Kind != CityActionKind.Letter || request.Kind == RequestKind.Call || Bill != request.Bill)

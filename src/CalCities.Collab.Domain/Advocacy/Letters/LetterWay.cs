@@ -28,7 +28,10 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
             return new(null, null, $"{outlook.Status.Words}. {NobodyDecides}", []);
         var way = ToHolder(bill, outlook, now, hearings, rules ?? LetterRules.Initial, calendar ?? LegislativeCalendar.Empty);
         if (LastHearing(way.To, hearings, now) is { Bills: [{ Outcome: { } outcome }] } heard)
-            return new(way.To, null, $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.", []);
+        {
+            var words = $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.";
+            return new(way.To, null, words, []);
+        }
 
         // The extract is a day behind the room, so it may have the bill somewhere else than where it is being heard.
         var today = Coming(hearings, now).Where(row => row.Hearing.Day <= California.Day(now)).ToList();
@@ -54,7 +57,7 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         if ((outlook.Holder ?? outlook.Next) is { } committee)
             return BeforeCommittee(bill, $"{committee.Name} Committee", committee.Code, rules, now, hearings);
         if (outlook.Heard is not null)
-            return new(null, null, $"{outlook.Status.Words}. As soon as the next committee or a floor has it, you can write from here.", []);
+            return new(null, null, $"{outlook.Status.Words}. You can write again once the next committee or a floor has it.", []);
         return outlook.Status.State is BillState.AwaitingReferral or BillState.Unknown
             ? new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", [])
             : new(null, null, "The bill is between steps. As soon as a committee or a floor has it, you can write from here.", []);

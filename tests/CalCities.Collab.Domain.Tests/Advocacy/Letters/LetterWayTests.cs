@@ -166,6 +166,21 @@ public sealed class LetterWayTests
         Assert.Equal("Assembly Housing Committee", LetterWay.Now(bill, Noon, InHousing(Thursday.AddDays(1))).To?.Name);
     }
 
+    [Theory]
+    [InlineData(OutcomeKind.Passed, null)]
+    [InlineData(OutcomeKind.Failed, null)]
+    [InlineData(OutcomeKind.OnSuspense, "CX15")]
+    [InlineData(OutcomeKind.TestimonyOnly, "CX15")]
+    public void A_committee_that_is_done_with_the_bill_gets_no_new_letter(OutcomeKind result, string? to)
+    {
+        var row = InHousing(Thursday).Rows[0] with { Hearing = HearingId.Of("CX15", Thursday), Committee = "Assembly Local Government" };
+        HearingList heard = new([row with { Bills = [row.Bills[0] with { Outcome = new(result, Certainty.Confirmed, null, null) }] }]);
+        var bill = SomeBills.After(SomeBills.Observed);
+
+        Assert.Equal(to, LetterWay.Now(bill, Noon, heard).To?.Code);
+        Assert.Equal(result != OutcomeKind.Passed, LetterWay.All(bill, Noon, heard).Any(one => one.Code == "CX15"));
+    }
+
     private static DateTimeOffset Noon => California.At(Thursday, new(12, 0));
 
     private static HearingList InHousing(DateOnly day) => new(

@@ -67,6 +67,7 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await SignIn(staff);
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await page.WaitForElementAsync(".boxes input", Patience);
+        await Type(page, "#ask-for", "other");
         await Type(page, "#ask-what", "Call your senator.");
         await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-subject", "Trees need you");

@@ -230,12 +230,12 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await SignIn(davis);
         var page = Open("davis");
         await page.WaitForElementAsync("#sent-on", Patience);
-        Assert.Contains("Download it, have it signed, and send it", page.Markup, StringComparison.Ordinal);
+        Assert.Contains("Download it to sign", page.Markup, StringComparison.Ordinal);
 
         await Position(Voting.Position.Support);
 
         await Shows(page, ".stale p", LetterRefusals.PositionChanged.Sentence);
-        Assert.DoesNotContain("Download it, have it signed, and send it", page.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("Download it to sign", page.Markup, StringComparison.Ordinal);
         await Shows(page, "#write", "Don’t send it");
         Assert.Equal($"Not to be sent: {LetterRefusals.PositionChanged.Sentence}", page.Find(".sheet-of-paper p").TextContent);
         Assert.Equal("See what you can send now", Assert.Single(page.FindAll(".btn.primary")).TextContent);

@@ -1,0 +1,90 @@
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.CityActions;
+
+/// <summary>What people did on one bill in one day, kept without any of the hub's rules.</summary>
+internal sealed class AdvocacyModel
+{
+    public const string Committee = SomeCommittee.Code, Floor = "AFLOOR";
+
+    public Position Position { get; private set; } = Position.Support;
+
+    /// <summary>What staff have confirmed of the committee's hearing.</summary>
+    public MomentKind? Result { get; private set; }
+
+    public List<ModelAlert> Alerts { get; } = [];
+
+    public List<ModelLetter> Letters { get; } = [];
+
+    public List<(MemberId Member, ModelAlert Alert)> Calls { get; } = [];
+
+    public bool IsStopped => Result is MomentKind.Failed or MomentKind.Held;
+
+    public IEnumerable<ModelAlert> Open => Alerts.Where(alert => !alert.HasEnded && !alert.IsDecided);
+
+    public static string CityOf(MemberId member) => member.Value.Split('-')[0];
+
+    public bool IsAhead(string body) => !IsStopped && (body == Floor || Result is null or MomentKind.OnSuspense);
+
+    public void Confirm(MomentKind result)
+    {
+        Result = result;
+        foreach (var alert in Open.Where(alert => IsStopped || alert.Body != Floor).ToList())
+            alert.IsDecided = true;
+    }
+
+    public void TakeResultBack()
+    {
+        Result = null;
+        foreach (var alert in Alerts.Where(alert => alert.IsDecided))
+            (alert.IsDecided, alert.HasEnded) = (false, alert.Position != Position);
+    }
+
+    public void Take(Position position)
+    {
+        Position = position;
+        foreach (var alert in Open.ToList())
+            alert.HasEnded = true;
+    }
+
+    public bool HasLetterFor(ModelAlert alert, MemberId member) => alert.Kind != RequestKind.Call && Letters.Exists(letter =>
+        letter.City == CityOf(member) && letter.Position == alert.Position
+        && (letter.Body is null || alert.Body is null || letter.Body == alert.Body));
+
+    public bool HasAnswered(ModelAlert alert, MemberId member) => Calls.Contains((member, alert)) || HasLetterFor(alert, member);
+
+    /// <summary>Two alerts for one letter are one to-do.</summary>
+    public int ToDosOf(MemberId member) => Open.Where(alert => !HasAnswered(alert, member))
+        .DistinctBy(alert => alert.Kind == RequestKind.Letter ? alert.Body : (object)alert).Count();
+
+    public string[] Wrote() => Sorted(Letters.Where(letter => letter.Position == Position).Select(letter => letter.City));
+
+    public string[] CalledAbout(string body) =>
+        Sorted(Calls.Where(call => call.Alert.Body == body && call.Alert.Position == Position).Select(call => CityOf(call.Member)));
+
+    private static string[] Sorted(IEnumerable<string> cities) =>
+        [.. cities.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+}
+
+internal sealed class ModelAlert(int id, RequestKind kind, string? body, Position position)
+{
+    public int Id => id;
+
+    public RequestKind Kind => kind;
+
+    public string? Body => body;
+
+    public Position Position => position;
+
+    public bool HasEnded { get; set; }
+
+    public bool IsDecided { get; set; }
+}
+
+/// <param name="Number">Its number if it was written in the hub, and otherwise that of the alert that was told of it.</param>
+internal sealed record ModelLetter(MemberId By, string? Body, Position Position, int Number, bool IsInHub)
+{
+    public string City => AdvocacyModel.CityOf(By);
+}
