@@ -101,6 +101,18 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_link_with_a_fragment_leads_from_a_live_page_to_a_bill_on_the_hearings_page()
+    {
+        await using var staff = await Enter("staff", $"{LiveHearing}/report", new());
+        await staff.Page.Locator("main[data-live]").WaitForAsync();
+        await staff.Page.EvaluateAsync("address => Blazor.navigateTo(address)", $"{LiveHearing}#bill-{Bill}");
+
+        await Assertions.Expect(staff.Page.Locator($"#bill-{Bill}")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.Locator("main[data-live]")).ToHaveCountAsync(0);
+        await staff.Leave();
+    }
+
+    [Fact]
     public async Task A_moment_of_a_hearing_waits_in_the_writing_box_of_the_bills_discussion()
     {
         await using var member = await Enter("eq-member-13", $"{LiveHearing}/report", new());

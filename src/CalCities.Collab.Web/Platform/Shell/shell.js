@@ -255,6 +255,8 @@ function reveal() {
 const revealAgain = () => { revealed = null; setTimeout(reveal); };
 new MutationObserver(reveal).observe(document.body, { childList: true, subtree: true });
 on('hashchange', revealAgain);
+// Blazor leaves for a static page by adding "?" to the address and going to the address again. After a fragment that loads nothing.
+on('hashchange', ({ oldURL, newURL }) => { if (oldURL === `${newURL}?`) location.reload(); });
 on('click', ({ target }) => { if (target.closest('a[href*="#"]')?.hash) revealAgain(); });
 reveal();
 
