@@ -17,8 +17,8 @@ namespace CalCities.Collab.CityActions;
 internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries hearings, CityActionQueries actions, TimeProvider clock)
     : IToDoSource
 {
-    /// <summary>Business days before a council must have voted: then there is time for a vote and for a letter.</summary>
-    private const int DaysToVote = 2;
+    /// <summary>Business days before a council must have voted. A letter that is due on Friday is then in Monday's email.</summary>
+    private const int DaysToVote = 3;
 
     /// <summary>More than an official can write in these days.</summary>
     private const int MaxDeadlines = 8;
@@ -60,7 +60,7 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
     private async Task<ToDo?> OfAlert(IWatching page, CityId? writesFor, AlertRow row)
     {
         var (request, bill) = (row.Request, await page.View(row.Request.Bill));
-        var details = $"Action alert, due {California.DateAndTime(row.Due)}: {Notice.Shorten(PlainText.Line(row.Ask))}";
+        var details = $"Action alert, due {California.DateAndTime(row.Due)}: {Notice.Shorten(row.Ask.Split('\n')[0])}";
         var toDo = new ToDo($"alert/{request.Bill}/{row.Alert}", bill is null ? row.Number : BillNames.WithSubject(bill), details,
             request.Kind == RequestKind.Call ? "Call" : "Respond", $"/alerts/{request.Bill}#alert-{row.Alert}")
         {

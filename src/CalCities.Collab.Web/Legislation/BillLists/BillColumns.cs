@@ -70,7 +70,7 @@ internal static class BillColumns
             Key = "change",
             Width = 112,
             SortBy = row => row.Known?.LastDate ?? DateOnly.MinValue,
-            Date = row => SheetCell.OfDay(row.Known?.LastDate),
+            Cell = row => SheetCell.OfDay(row.Known?.LastDate),
         },
         new("Last action", row => row.Known?.LastAction)
         {

@@ -45,25 +45,25 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
     /// <summary>It holds notes that aren't meant to be passed on, so it is exported only when that is asked for.</summary>
     public bool IsPrivate { get; init; }
 
-    /// <summary>Exported in place of its text, so that a spreadsheet can sort and filter it as a date.</summary>
-    public Func<T, SheetCell>? Date { get; init; }
+    /// <summary>Exported in place of its text, so that a spreadsheet can sort and filter it as a date or a number.</summary>
+    public Func<T, SheetCell>? Cell { get; init; }
 
-    /// <summary>What its text says beside the date, which is exported in a column of its own.</summary>
-    public (string Title, Func<T, string?> Text)? BesideDate { get; init; }
+    /// <summary>What its text says beside that cell, which is exported in a column of its own.</summary>
+    public (string Title, Func<T, string?> Text)? BesideCell { get; init; }
 
     internal bool CanFilter => FilterBy is not null || CanGroup;
 
     internal string? WidthStyle => Width is { } width ? FormattableString.Invariant($"--width: {width}") : null;
 
-    internal IEnumerable<SheetCell> ExportedTitles => BesideDate is { } more ? [Title, more.Title] : [Title];
+    internal IEnumerable<SheetCell> ExportedTitles => BesideCell is { } more ? [Title, more.Title] : [Title];
 
     internal IEnumerable<string> ValuesOf(T row) =>
         (FilterBy?.Invoke(row) ?? [Text(row) ?? ""]).Where(value => value != "").DefaultIfEmpty(Blank);
 
     internal IEnumerable<SheetCell> Exported(T row)
     {
-        yield return Date is null ? Text(row) : Date(row);
-        if (BesideDate is { } more)
+        yield return Cell is null ? Text(row) : Cell(row);
+        if (BesideCell is { } more)
             yield return more.Text(row);
     }
 }

@@ -1,4 +1,4 @@
-# The league asks for letters before a hearing, and for calls before the floor votes.
+# The league asks for letters before a hearing.
 scripts:
 - stream: alert/202520260AB306
   acts:
@@ -13,6 +13,6 @@ scripts:
         One fact from your own city counts for more than a page of argument. Our sample letter asks for it.
         Questions? Call league staff at (916) 555-0100.
       due: +4 17:00
-      to: [Davis]
-      members: [{ member: eq-chair, division: Sacramento Valley }]
+      to: [Davis, Petaluma]
+      members: [{ member: eq-chair, division: Sacramento Valley }, { member: eq-member-12, division: North Bay }]
       letter: { body: CS75, to: the Senate Housing Committee }
