@@ -23,6 +23,10 @@ public sealed record PositionView(
     /// <summary>What the measure does, in staff's words; null while they have given none.</summary>
     public PositionEvent.Summarized? Summary { get; init; }
 
+    /// <summary>The summary's text if it is of the latest print, and otherwise empty.</summary>
+    public string SummaryOn(ImmutableArray<BillPrint> prints) =>
+        Summary is { } summary && summary.Print == prints.FirstOrDefault()?.Id ? summary.Text : "";
+
     public Staleness? Staleness { get; init; }
 
     /// <summary>The successor that holds this position now, so that lists show it once.</summary>

@@ -15,7 +15,13 @@ internal static class AlertWords
     };
 
     /// <summary>As the one who is asked says it.</summary>
-    public static string Button(AlertAnswer done) => done == AlertAnswer.LetterSent ? "We sent our own letter" : Of(done);
+    public static string Button(AlertAnswer done) => done switch
+    {
+        AlertAnswer.LetterSent => "We sent our own letter",
+        AlertAnswer.Met => "I met a legislator",
+        AlertAnswer.Cannot => "I can’t do this",
+        _ => Of(done),
+    };
 
     /// <summary>Staff's subject, or else what it asks for.</summary>
     public static string Title(Alert alert, string number) => alert switch

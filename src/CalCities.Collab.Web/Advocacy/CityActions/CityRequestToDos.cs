@@ -60,7 +60,8 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
     private async Task<ToDo?> OfAlert(IWatching page, CityId? writesFor, AlertRow row)
     {
         var (request, bill) = (row.Request, await page.View(row.Request.Bill));
-        var details = $"Action alert, due {California.DateAndTime(row.Due)}: {Notice.Shorten(row.Ask.Split('\n')[0])}";
+        var what = request.Kind == RequestKind.Call ? "Call your legislator by" : "Action alert, due";
+        var details = $"{what} {California.DateAndTime(row.Due)}: {Notice.Shorten(row.Ask.Split('\n')[0])}";
         var toDo = new ToDo($"alert/{request.Bill}/{row.Alert}", bill is null ? row.Number : BillNames.WithSubject(bill), details,
             request.Kind == RequestKind.Call ? "Call" : "Respond", $"/alerts/{request.Bill}#alert-{row.Alert}")
         {

@@ -81,7 +81,7 @@ public sealed partial class ReviewPage
         new("Hearing", row => row.Bill.NextHearing is { } day ? California.Date(day) : null)
         {
             SortBy = row => row.Bill.NextHearing ?? DateOnly.MaxValue,
-            Cell = row => SheetCell.OfDay(row.Bill.NextHearing),
+            Export = row => SheetCell.OfDay(row.Bill.NextHearing),
             Width = 112,
         },
         new("Lead", LeadOf) { FilterBy = row => [LeadOf(row)], Width = 96 },

@@ -70,7 +70,7 @@ internal static class BillColumns
             Key = "change",
             Width = 112,
             SortBy = row => row.Known?.LastDate ?? DateOnly.MinValue,
-            Cell = row => SheetCell.OfDay(row.Known?.LastDate),
+            Export = row => SheetCell.OfDay(row.Known?.LastDate),
         },
         new("Last action", row => row.Known?.LastAction)
         {

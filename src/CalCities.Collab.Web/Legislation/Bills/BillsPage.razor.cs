@@ -25,7 +25,7 @@ public sealed partial class BillsPage : LiveComponent
     [Inject] private BillQueries Queries { get; set; } = null!;
 
     /// <summary>A parameter from the query also makes Blazor follow every other change of the address.</summary>
-    [SupplyParameterFromQuery] private string? List { get; set; }
+    [SupplyParameterFromQuery] internal string? List { get; set; }
 
     protected override bool FollowsEveryChange => true;
 

@@ -10,16 +10,16 @@ internal static class OutlookColumns
         new("Next hearing", row => DayOf(outlookOf(row)) is { } day ? $"{California.Date(day)}, {outlookOf(row).Next!.Name}" : null)
         {
             SortBy = row => DayOf(outlookOf(row)) ?? DateOnly.MaxValue,
-            Cell = row => SheetCell.OfDay(DayOf(outlookOf(row))),
-            BesideCell = ("Hearing committee", row => DayOf(outlookOf(row)) is null ? null : outlookOf(row).Next!.Name),
+            Export = row => SheetCell.OfDay(DayOf(outlookOf(row))),
+            BesideExport = ("Hearing committee", row => DayOf(outlookOf(row)) is null ? null : outlookOf(row).Next!.Name),
             Wraps = true,
         };
 
     public static DeskColumn<T> Letters<T>(Func<T, BillOutlook> outlookOf) => new("Letter due", row => LettersDue(outlookOf(row)))
     {
         SortBy = row => outlookOf(row).TakesLetters?.LettersDue ?? DateTimeOffset.MaxValue,
-        Cell = row => SheetCell.OfTime(outlookOf(row).TakesLetters?.LettersDue),
-        BesideCell = ("About the deadline", row => AboutDeadline(outlookOf(row))),
+        Export = row => SheetCell.OfTime(outlookOf(row).TakesLetters?.LettersDue),
+        BesideExport = ("About the deadline", row => AboutDeadline(outlookOf(row))),
         Wraps = true,
     };
 

@@ -80,11 +80,11 @@ internal sealed class BillsOfWeekReader(BillMoveQueries moves, HearingQueries he
 
     private static WeekItem Taken(WatchedBill bill, DateOnly today)
     {
-        var (entry, summary) = (bill.League!.InForce!, bill.League.Summary);
+        var entry = bill.League!.InForce!;
         var who = $"{entry.By?.Name ?? PositionWords.Who(entry)}, {California.Date(California.Day(entry.At), today)}";
         return ItemOf(bill, entry.Words.Condition.Length > 0 ? [entry.Words.InWords(), who] : [who]) with
         {
-            Summary = summary is not null && summary.Print == bill.Bill.Prints.FirstOrDefault()?.Id ? Notice.Shorten(summary.Text) : "",
+            Summary = Notice.Shorten(bill.League.SummaryOn(bill.Bill.Prints)),
         };
     }
 

@@ -5,6 +5,7 @@ using CalCities.Collab.CityActions;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Live;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.ToDos;
 
@@ -42,12 +43,15 @@ internal sealed class LeagueWeekReader(
             new("news", "News", await Stories(period)));
     }
 
-    private static async Task<WeekPosition?> PositionOn(BillId bill, IWatching page)
+    private static async Task<WeekPosition?> PositionOn(BillId bill, ReadOnce page)
     {
         if (await page.View(PositionId.Of(bill)) is not { InForce.Words.Position: { } position } league)
             return null;
         return new(position, WeekReader.CaveatOf(league, (await page.View(bill))?.Prints ?? []));
     }
+
+    private static async Task<string> SummaryOf(BillId bill, ReadOnce page) =>
+        Notice.Shorten((await page.View(PositionId.Of(bill)))?.SummaryOn((await page.View(bill))?.Prints ?? []) ?? "");
 
     /// <summary>The bills on which the member's own legislators voted come first.</summary>
     private async Task<ImmutableArray<WeekItem>> WithOwnVotes(ImmutableArray<MovedBill> moved, Viewer viewer, CancellationToken cancel)
@@ -87,7 +91,7 @@ internal sealed class LeagueWeekReader(
     }
 
     /// <summary>The first of the alerts and letters that Today lists for the member.</summary>
-    private async Task<ImmutableArray<WeekItem>> ToDos(Viewer viewer, IWatching page, CancellationToken cancel)
+    private async Task<ImmutableArray<WeekItem>> ToDos(Viewer viewer, ReadOnce page, CancellationToken cancel)
     {
         var found = await ActivatorUtilities.CreateInstance<CityRequestToDos>(services).For(viewer, page).ToListAsync(cancel);
         var dismissed = await grains.GetGrain<IDismissalsGrain>(viewer.Member.Value).Keys();
@@ -101,7 +105,8 @@ internal sealed class LeagueWeekReader(
         foreach (var toDo in open.Take(MaxToDos))
         {
             var position = toDo.Bill is { } bill ? await PositionOn(bill, page) : null;
-            items.Add(new(toDo.Title, toDo.Address, [toDo.Details]) { Position = position, Action = toDo.Action });
+            var summary = toDo.Bill is { } about ? await SummaryOf(about, page) : "";
+            items.Add(new(toDo.Title, toDo.Address, [toDo.Details]) { Position = position, Action = toDo.Action, Summary = summary });
         }
 
         return [.. items];

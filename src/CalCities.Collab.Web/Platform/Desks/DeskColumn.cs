@@ -46,24 +46,24 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
     public bool IsPrivate { get; init; }
 
     /// <summary>Exported in place of its text, so that a spreadsheet can sort and filter it as a date or a number.</summary>
-    public Func<T, SheetCell>? Cell { get; init; }
+    public Func<T, SheetCell>? Export { get; init; }
 
-    /// <summary>What its text says beside that cell, which is exported in a column of its own.</summary>
-    public (string Title, Func<T, string?> Text)? BesideCell { get; init; }
+    /// <summary>What its text says beside that, which is exported in a column of its own.</summary>
+    public (string Title, Func<T, string?> Text)? BesideExport { get; init; }
 
     internal bool CanFilter => FilterBy is not null || CanGroup;
 
     internal string? WidthStyle => Width is { } width ? FormattableString.Invariant($"--width: {width}") : null;
 
-    internal IEnumerable<SheetCell> ExportedTitles => BesideCell is { } more ? [Title, more.Title] : [Title];
+    internal IEnumerable<SheetCell> ExportedTitles => BesideExport is { } more ? [Title, more.Title] : [Title];
 
     internal IEnumerable<string> ValuesOf(T row) =>
         (FilterBy?.Invoke(row) ?? [Text(row) ?? ""]).Where(value => value != "").DefaultIfEmpty(Blank);
 
     internal IEnumerable<SheetCell> Exported(T row)
     {
-        yield return Cell is null ? Text(row) : Cell(row);
-        if (BesideCell is { } more)
+        yield return Export is null ? Text(row) : Export(row);
+        if (BesideExport is { } more)
             yield return more.Text(row);
     }
 }

@@ -15,7 +15,6 @@ using CalCities.Collab.Records;
 using CalCities.Collab.Settings;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Spreadsheets;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using DocumentFormat.OpenXml.Packaging;

@@ -15,8 +15,8 @@ public sealed class SheetDatesTests
     {
         var column = new DeskColumn<DateOnly>("Hearing", _ => "Jan 15, 2026, Rules")
         {
-            Cell = day => SheetCell.OfDay(day),
-            BesideCell = ("Committee", _ => "Rules"),
+            Export = day => SheetCell.OfDay(day),
+            BesideExport = ("Committee", _ => "Rules"),
         };
         SheetCell[] row = [.. column.Exported(Day), SheetCell.OfTime(new DateTimeOffset(2026, 1, 16, 2, 0, 0, TimeSpan.Zero))];
 

@@ -72,7 +72,7 @@ internal static class PositionColumns
         new("Date taken", row => row.InForce?.KnownDay() is { } day ? California.Date(day) : "")
         {
             IsHidden = true,
-            Cell = row => SheetCell.OfDay(row.InForce?.KnownDay()),
+            Export = row => SheetCell.OfDay(row.InForce?.KnownDay()),
         },
         new("Policy or source", row => row.InForce?.Note) { IsHidden = true },
         new("Origin", row => row.InForce is { } word ? PositionWords.Who(word) : "") { IsHidden = true },
