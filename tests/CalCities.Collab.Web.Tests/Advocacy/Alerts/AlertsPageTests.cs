@@ -61,6 +61,21 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await Shows(page, "fieldset + p", "This goes to 2 people.");
     }
 
+    [Fact, OwnHub]
+    public async Task Calls_are_asked_only_of_those_whose_legislator_sits_on_the_committee()
+    {
+        foreach (var command in Hearings.SomeCommittee.Commands)
+            await Do(Legislators.LegislatureId.California, command);
+        await SignIn(staff);
+        var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
+        await page.WaitForElementAsync(".boxes input", Patience);
+
+        await Type(page, "#ask-for", "call/CX15");
+        await Type(page, "#ask-cities", "Davis, Ojai");
+
+        await Shows(page, "fieldset + p", "This goes to one person. It leaves out 1 whose legislators don’t vote there.");
+    }
+
     [Fact, Everyday, OwnHub]
     public async Task Staff_ask_a_division_whoever_is_asked_answers_and_staff_see_it_by_division()
     {
