@@ -124,7 +124,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
     }
 
     private static string KeyOf(Alert alert) =>
-        $"{(alert.Request.Kind == RequestKind.Call ? "call" : LetterRequests.KeyOf(alert.Request.Body))}/{Number(alert.Id)}";
+        alert.Letter is { } letter ? $"{LetterRequests.KeyOf(letter.Body)}/{Number(alert.Id)}" : Number(alert.Id);
 
     /// <summary>Each deadline has a notice of its own, and only the latest comes back when the alert opens again.</summary>
     private static string DeadlineKeyOf(Alert alert) =>

@@ -92,14 +92,14 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     public bool Holds(PositionFact? league, ImmutableArray<BillPrint> prints) =>
         (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
 
-    /// <summary>Whether it is the letter that a request asks for. A call is each official's own, and answers for no other.</summary>
+    /// <summary>Whether it is the letter that a request asks for. Each official answers any other request herself.</summary>
     public bool Answers(CityRequest request, ImmutableArray<BillPrint> prints)
     {
-        if (Kind != CityActionKind.Letter || request.Kind == RequestKind.Call || Bill != request.Bill)
+        if (Kind != CityActionKind.Letter || request.Kind != RequestKind.Letter || Bill != request.Bill)
             return false;
         if (!SaysTheSame(Words, request.Words) || !IsOnPresentSubject(prints))
             return false;
-        return Body is null || request.Body is null ? On >= California.Day(request.Since) : Body == request.Body;
+        return Body is null ? On >= California.Day(request.Since) : Body == request.Body;
     }
 
     private static bool SaysTheSame(MotionWords one, MotionWords other) =>

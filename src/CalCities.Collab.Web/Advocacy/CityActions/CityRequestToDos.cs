@@ -69,14 +69,15 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
             Bill = request.Bill,
             Replaces = [AlertNotices.Called],
         };
-        if (request.Kind == RequestKind.Call || writesFor is not { } city || bill is null || BillDecider.GetFact(bill) is not BillFact fact)
+        if (request is not { Kind: RequestKind.Letter, Body: { } body } || writesFor is not { } city || bill is not { Number: not null })
             return toDo;
         if (await Sent(page, city) is not { } sent || sent.LetterFor(request, city, bill.Prints) is not null)
             return null;
         var (letters, league) = await LettersOn(page, city, request.Bill);
-        if (request.Body is null || letters.ValidateAny(fact, league) is not null)
+        var fact = (BillFact)BillDecider.GetFact(bill)!;
+        if (letters.ValidateAny(fact, league) is not null)
             return toDo;
-        var (action, address) = LetterWords.NextStep(letters, request.Bill, request.Body, fact, league);
+        var (action, address) = LetterWords.NextStep(letters, request.Bill, body, fact, league);
         return toDo with { Action = action, Address = address, Replaces = [AlertNotices.Called, HearingNotices.LetterDue] };
     }
 

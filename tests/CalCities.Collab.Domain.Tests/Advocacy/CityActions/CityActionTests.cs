@@ -18,15 +18,14 @@ public sealed class CityActionTests
     [InlineData("CX10", 0, "AFLOOR", false)]
     [InlineData(null, 0, "CX10", true)]
     [InlineData(null, -1, "CX10", false)]
-    [InlineData("CX10", 0, null, true)]
-    [InlineData("CX10", -1, null, false)]
-    public void A_letter_answers_a_request_for_its_recipient(string? to, int daysLater, string? asked, bool answers) =>
+    public void A_letter_answers_a_request_for_its_recipient(string? to, int daysLater, string asked, bool answers) =>
         Assert.Equal(answers, (Outside with { Body = to, On = Today.AddDays(daysLater) }).Answers(Request with { Body = asked }, []));
 
     [Fact]
-    public void A_letter_answers_no_request_for_calls_or_for_another_position()
+    public void A_letter_answers_no_request_for_something_else_or_for_another_position()
     {
         Assert.False(Written.Answers(Request with { Kind = RequestKind.Call }, []));
+        Assert.False(Written.Answers(Request with { Kind = RequestKind.Any }, []));
         Assert.False(Written.Answers(Request with { Words = Oppose }, []));
         Assert.True(Written.Answers(Request with { Words = new(Position.Sponsor, "", "") }, []));
     }

@@ -49,11 +49,8 @@ internal sealed class AdvocacyModel
             alert.HasEnded = true;
     }
 
-    public bool HasLetterFor(ModelAlert alert, MemberId member) => alert.Kind != RequestKind.Call && Letters.Exists(letter =>
-        letter.City == CityOf(member) && letter.Position == alert.Position
-        && (letter.Body is null || alert.Body is null || letter.Body == alert.Body));
-
-    public bool HasAnswered(ModelAlert alert, MemberId member) => Calls.Contains((member, alert)) || HasLetterFor(alert, member);
+    public bool HasAnswered(ModelAlert alert, MemberId member) => Calls.Contains((member, alert)) || HasLetterFor(alert, member)
+        || Letters.Exists(letter => (letter.By, letter.Number, letter.IsInHub) == (member, alert.Id, false));
 
     /// <summary>Two alerts for one letter are one to-do.</summary>
     public int ToDosOf(MemberId member) => Open.Where(alert => !HasAnswered(alert, member))
@@ -63,6 +60,14 @@ internal sealed class AdvocacyModel
 
     public string[] CalledAbout(string body) =>
         Sorted(Calls.Where(call => call.Alert.Body == body && call.Alert.Position == Position).Select(call => CityOf(call.Member)));
+
+    /// <summary>A letter to nobody in particular is taken for the city's other letter, if it has one.</summary>
+    private bool HasLetterFor(ModelAlert alert, MemberId member)
+    {
+        var own = Letters.FindAll(letter => letter.City == CityOf(member) && letter.Position == alert.Position);
+        return alert.Kind == RequestKind.Letter && own.Count > 0
+            && (own.Exists(letter => letter.Body == alert.Body) || own.TrueForAll(letter => letter.Body is null));
+    }
 
     private static string[] Sorted(IEnumerable<string> cities) =>
         [.. cities.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
