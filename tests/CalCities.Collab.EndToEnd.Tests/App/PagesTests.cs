@@ -87,6 +87,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         await using var visitor = await chromium.Visit(hub.Address);
         if (persona != "nobody")
             await visitor.SignIn(persona, "/health/live");
+        // The frame of an email's preview runs no script, not even the test's own.
+        visitor.Forgive("Blocked script execution in 'about:srcdoc'");
         List<string> faults = [];
         foreach (var page in Pages[persona])
         {

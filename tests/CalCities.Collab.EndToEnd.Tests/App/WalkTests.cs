@@ -29,7 +29,7 @@ public sealed class WalkTests(Chromium chromium)
         $"/bills/{Bill}/versions", $"/bills/{Bill}/text/98", $"/bills/{Bill}/text/98/discuss", $"/bills/{Bill}/compare/99/98",
         "/bills/202520260AB1018/analyses/1", "/bills/desk/report?list=city-priorities", "/library/policy/1", "/library/policy/1/2.1",
         $"/hearings/{Hearing}/suspense", $"/hearings/{Hearing}/call/{Bill}", $"/hearings/{Hearing}/note/{Bill}",
-        $"/bills/{Bill}/changes",
+        "/bills/202520260AB1018/changes",
         "/agendas/rt-last/minutes", "/meetings/rt-last/correct", "/meetings/rt-last/paper", "/meetings/eq-next/credentials",
         "/meetings/rt-last/statement", "/threads?show=mine", "/demo", "/demo/phone/rt-last",
         "/meetings/eq-next/phone", "/elections/secret-president", "/elections/secret-president/inspect", "/groups/latino/election",

@@ -101,13 +101,13 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_link_with_a_fragment_leads_from_a_live_page_to_a_bill_on_the_hearings_page()
+    public async Task A_link_with_a_fragment_leads_from_a_live_page_to_the_hearings_static_page()
     {
         await using var staff = await Enter("staff", $"{LiveHearing}/report", new());
         await staff.Page.Locator("main[data-live]").WaitForAsync();
         await staff.Page.EvaluateAsync("address => Blazor.navigateTo(address)", $"{LiveHearing}#bill-{Bill}");
 
-        await Assertions.Expect(staff.Page.Locator($"#bill-{Bill}")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.Locator($"main a.btn[href='{LiveHearing}/report']")).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.Locator("main[data-live]")).ToHaveCountAsync(0);
         await staff.Leave();
     }

@@ -43,7 +43,7 @@ public static class HearingRefusals
     public static readonly Refusal RollChanged = new("RollChanged", "The roll changed before this arrived. Check it, and press again.");
     public static readonly Refusal NoVotesYet = new("NoVotesYet", "No vote is entered yet. Press Aye or No beside each member first.");
     public static readonly Refusal IsOfficial = new("IsOfficial", "The official result is in, so there is nothing more to enter.");
-    public static readonly Refusal ReporterNotOnStaff = new("ReporterNotOnStaff", "Choose one of the league’s staff as the reporter.");
+    public static readonly Refusal ReporterNotOnStaff = new("ReporterNotOnStaff", "Choose a reporter from league staff.");
     public static readonly Refusal BadVideo = new("BadVideo",
         $"Paste a link that begins with https:// and has at most {HearingDecider.MaxLinkLength} characters, or leave it empty.");
 

@@ -51,10 +51,6 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.League, "Resolutions", "/resolutions", "For the annual conference"),
         new(PlaceKind.League, "News", "/news", "The league’s announcements"),
         new(PlaceKind.League, "About the league", "/welcome", "Its priorities, wins and magazine"),
-        new(PlaceKind.League, "Your city’s year", "/year", "Its seats, attendance, posts, letters and calls")
-        {
-            IsFor = profile => YearRights.CityOf(profile) is not null,
-        },
         new(PlaceKind.League, "Who to ask", "/contact", "Contact league staff"),
 
         new(PlaceKind.Personal, "Your account", "/me", "Contact details, sign-in, calendar and phone"),
@@ -82,6 +78,10 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Unlisted, "Saved searches", "/search/saved", "Hear of new bills on a subject"),
         new(PlaceKind.Unlisted, "Deadlines", "/deadlines", "The Legislature’s calendar and recesses"),
         new(PlaceKind.Unlisted, "Letterhead", "/letterhead", "The picture and return address on letters") { IsFor = SendsLetters },
+        new(PlaceKind.Unlisted, "Your city’s year", "/year", "Its seats, attendance, posts, letters and calls")
+        {
+            IsFor = profile => YearRights.CityOf(profile) is not null,
+        },
         new(PlaceKind.Unlisted, "Magazine", "/magazine", "Articles by month"),
         new(PlaceKind.Unlisted, "Priorities", "/priorities", "What the league works for this year"),
         new(PlaceKind.Unlisted, "Our positions", "/positions", "Where the league stands on bills"),

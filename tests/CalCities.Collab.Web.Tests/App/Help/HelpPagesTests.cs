@@ -47,7 +47,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
 
         Assert.Equal(["Run a meeting"], first.Says("li a[href='/help/chairing']"));
         Assert.Equal(["Key", "Does"], (await visitor.Read("/help/review")).Says("thead th"));
-        Assert.Equal(["PDF", "Word"], letters.Says("#send-it + ol > li:first-child strong"));
+        Assert.Equal(["Download it to sign", "Word"], letters.Says("#send-it + ol > li:first-child strong"));
         Assert.Equal("A letter being filled in, with its preview", letters.QuerySelector("article img")?.GetAttribute("alt"));
     }
 
