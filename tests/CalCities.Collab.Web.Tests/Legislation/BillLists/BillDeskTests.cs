@@ -106,11 +106,16 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
 
         var gutted = SomeBills.Observed.Versions!.Value[0] with
         {
-            Id = "20250AB900198AMD", Order = 98, Date = California.Day(TestClock.Now).AddDays(1), Subject = "Gambling: sweepstakes.",
+            Id = "20250AB900198AMD",
+            Order = 98,
+            Date = California.Day(TestClock.Now).AddDays(1),
+            Subject = "Gambling: sweepstakes.",
         };
         await Do(bill, new BillCommand.Observe(SomeBills.Observed with
         {
-            AsOf = new(2025, 6, 1), Subject = gutted.Subject, Versions = SomeBills.Observed.Versions.Value.Add(gutted),
+            AsOf = new(2025, 6, 1),
+            Subject = gutted.Subject,
+            Versions = SomeBills.Observed.Versions.Value.Add(gutted),
         }));
         await Shows(desk, "tbody tr", "Select AB 9001 AB 9001 Support (the bill was replaced since) Watch Edit");
     }
