@@ -105,7 +105,9 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     {
         await using var staff = await Enter("staff", $"{LiveHearing}/report", new());
         await staff.Page.Locator("main[data-live]").WaitForAsync();
-        await staff.Page.EvaluateAsync("address => Blazor.navigateTo(address)", $"{LiveHearing}#bill-{Bill}");
+        // A result's notice has such an address.
+        await staff.Page.EvaluateAsync("href => Object.assign(document.body.appendChild(document.createElement('a')), { href }).click()",
+            $"{LiveHearing}#bill-{Bill}");
 
         await Assertions.Expect(staff.Page.Locator($"main a.btn[href='{LiveHearing}/report']")).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.Locator("main[data-live]")).ToHaveCountAsync(0);

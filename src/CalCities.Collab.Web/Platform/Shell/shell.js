@@ -256,7 +256,11 @@ const revealAgain = () => { revealed = null; setTimeout(reveal); };
 new MutationObserver(reveal).observe(document.body, { childList: true, subtree: true });
 on('hashchange', revealAgain);
 // Blazor leaves for a static page by adding "?" to the address and going to the address again. After a fragment that loads nothing.
-on('hashchange', ({ oldURL, newURL }) => { if (oldURL === `${newURL}?`) location.reload(); });
+on('hashchange', ({ oldURL, newURL }) => {
+    if (oldURL !== `${newURL}?`) return;
+    on('popstate', event => event.stopImmediatePropagation());   // or Blazor would try again, and interrupt the loading each time
+    location.reload();
+});
 on('click', ({ target }) => { if (target.closest('a[href*="#"]')?.hash) revealAgain(); });
 reveal();
 
