@@ -49,8 +49,11 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await staff.Press("Send the alert");
         await staff.Sees("Responses by person");
         await using var member = await Reader("eq-member-39");
-        await member.Press("Write letter", "We sent our own letter, or can’t send one", "We sent our own letter");
-        await staff.Finds("Responses by division: 1 of");
+        await member.Press("Write letter", "We sent our own letter, or can’t send one");
+        await member.Finds("Or tell staff");
+        await member.Press("We sent our own letter");
+        // The letter answers for both of the city's officials.
+        await staff.Finds("Responses by division: 2 of 2");
         await staff.Press("Withdraw", "Bills");
         await staff.PressUnderMore("Enter a rulemaking or other measure");
         await staff.Fill("What is it about?", "Small engines of parks departments");
