@@ -10,7 +10,7 @@ import { generate, parse, walk } from 'css-tree';
 /** @type {import('@mdn/browser-compat-data').CompatData} */
 const { api, css, html, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data');
 
-// The manual names these: docs/use/browsers.md.
+// The manual names these: docs/use/getting-started.md.
 const oldest = /** @type {const} */ ([['safari', 16.4], ['safari_ios', 16.4], ['chrome', 112], ['firefox', 121]]);
 
 // A browser without one of these ignores it, and the page still works.

@@ -215,7 +215,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await reader.Page.GotoAsync("/briefings/water-targets");
         await reader.Picture("briefing");
 
-        foreach (var page in new[] { "/help", "/help/chairing", "/help/following-bills", "/help/staff-desks" })
+        foreach (var page in new[] { "/help", "/help/chair-a-meeting", "/help/following-bills", "/help/positions", "/help/rosters" })
         {
             await reader.Page.GotoAsync(page);
             var faults = await PagesTests.Faults(visitor, $"page{page.Replace('/', '-')}");

@@ -31,14 +31,14 @@ internal static class Statements
         # How long it is kept
         What you do is kept for good, also after you edit or withdraw it, or your account is closed.
 
-        Two people together can [withhold a post or erase its files](/help/withholding). Withheld text stays in the database,
-        and erased files stay in earlier backups.
+        Two people together can [withhold a post or erase its files](/help/who-can-see#withhold-a-post-or-erase-a-file).
+        Withheld text stays in the database, and erased files stay in earlier backups.
 
         # Cookies and other services
         Cookies keep you signed in, let you into a briefing, protect forms and remember your choice of light or dark.
 
-        Your device also [keeps unsent text and ballots](/help/browsers) until you sign out, or come back after seven days.
-        It remembers how you last sorted each table.
+        Your device also [keeps unsent text and ballots](/help/getting-started#what-your-device-keeps) until you sign out,
+        or come back after seven days. It remembers how you last sorted each table.
 
         The hub has no advertising or tracking, and its pages load nothing from other sites.
 
@@ -52,7 +52,8 @@ internal static class Statements
         # What we aim for
         The hub is built to meet WCAG 2.1, level AA. Its pages are made for keyboards, screen readers, phones and text at twice the size.
 
-        It follows your device’s light or dark setting. The manual says [what a screen reader announces](/help/screen-readers).
+        It follows your device’s light or dark setting.
+        The manual says [what a screen reader announces](/help/getting-started#use-a-screen-reader).
 
         # How it is checked
         Automated tests check its pages. Others post, vote and follow a hearing by keyboard, with the screen reader Orca.

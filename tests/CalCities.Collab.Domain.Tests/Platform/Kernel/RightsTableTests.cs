@@ -85,7 +85,8 @@ public sealed class RightsTableTests
             # Rights
             Who may send each command and see each view. What is not here, nobody may do. A program needs its owner's right beside its own.
 
-            [A test writes this table](develop/testing.md#files-that-tests-write) from the code. [Roles](use/roles.md) has it in short.
+            [A test writes this table](develop/testing.md#files-that-tests-write) from the code.
+            [The manual](use/getting-started.md#who-can-do-what) has it in short.
 
             |Act|State|Who may|Never|
             |---|---|---|---|

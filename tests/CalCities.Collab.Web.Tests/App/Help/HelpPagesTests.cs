@@ -45,8 +45,8 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
         using var visitor = await one.Host.Browser(null);
         var (first, letters) = (await visitor.Read("/help"), await visitor.Read("/help/letters"));
 
-        Assert.Equal(["Run a meeting"], first.Says("li a[href='/help/chairing']"));
-        Assert.Equal(["Key", "Does"], (await visitor.Read("/help/review")).Says("thead th"));
+        Assert.Equal(["Chair a meeting"], first.Says("li a[href='/help/chair-a-meeting']"));
+        Assert.Equal(["Key", "Does", "Column", "Holds"], (await visitor.Read("/help/positions")).Says("thead th"));
         Assert.Equal(["Download it to sign", "Word"], letters.Says("#send-it + ol > li:first-child strong"));
         Assert.Equal("A letter being filled in, with its preview", letters.QuerySelector("article img")?.GetAttribute("alt"));
     }
@@ -63,6 +63,19 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     }
 
     [Theory]
+    [InlineData("/help/browsers", "What your device keeps")]
+    [InlineData("/help/screen-readers", "Use a screen reader")]
+    [InlineData("/help/withholding", "Withhold a post or erase a file")]
+    public async Task A_link_in_a_statement_that_a_league_published_earlier_leads_to_its_section(string address, string heading)
+    {
+        using var visitor = await one.Host.Browser(null);
+        using var answer = await visitor.GetAsync(new Uri(address, UriKind.Relative), Cancel);
+        var to = answer.Headers.Location ?? answer.RequestMessage!.RequestUri!;
+
+        Assert.Equal([heading], (await visitor.Read(to.AbsolutePath)).Says(to.Fragment));
+    }
+
+    [Theory]
     [InlineData("/help/pictures/nothing.png")]
     public async Task What_the_manual_does_not_hold_is_not_found(string address)
     {
@@ -72,16 +85,17 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     }
 
     [Theory]
-    [InlineData("bills", "Follow bills")]
-    [InlineData("hearings", "Plan for hearings and report from them")]
-    [InlineData("letters", "Write a letter")]
+    [InlineData("bills", "Follow bills and hearings")]
+    [InlineData("hearings", "Follow a hearing")]
+    [InlineData("letters", "Write a letter or call a legislator")]
     [InlineData("meetings", "Take part in a meeting")]
     public async Task A_list_leads_to_its_own_help_and_its_foot_to_all_of_it(string list, string help)
     {
         using var member = await one.Host.Browser(await one.Host.Join($"reads-{list}", "Mayor", "Davis"));
         var page = await member.Read($"/{list}");
+        var to = page.QuerySelector("main a[href^='/help']")!.GetAttribute("href")!.Split('#');
 
-        Assert.Equal([help], (await member.Read(page.QuerySelector("main a[href^='/help']")!.GetAttribute("href")!)).Says("h1"));
+        Assert.Equal([help], (await member.Read(to[0])).Says(to is [_, var anchor] ? $"#{anchor}" : "h1"));
         Assert.Equal(["Help"], page.Says("footer a[href='/help']"));
     }
 }

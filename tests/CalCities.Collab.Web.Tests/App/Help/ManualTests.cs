@@ -20,6 +20,18 @@ public sealed class ManualTests
              select $"{Path.GetRelativePath(Repository.Root, file)}: {link.Url}");
 
     [Fact]
+    public void Every_link_from_the_program_to_its_help_leads_to_a_page_and_a_heading_that_are_there()
+    {
+        var links = (from file in Files(Path.Combine(Repository.Root, "src"), ".razor", ".cs", ".js", ".yaml")
+                     from Match link in Regex.Matches(File.ReadAllText(file), """(?:/help/|<HelpLink Page=")([a-z-]+)(#[a-z-]+)?[")]""")
+                     select $"use/{link.Groups[1].Value}.md{link.Groups[2].Value}").ToList();
+
+        Assert.Contains("use/letters.md", links, StringComparer.Ordinal);
+        Assert.Contains("use/records.md#check-a-result", links, StringComparer.Ordinal);
+        None(links.Where(link => !Leads(Path.Combine(Docs, "README.md"), link)));
+    }
+
+    [Fact]
     public void What_the_manual_puts_in_bold_is_written_so_on_a_page()
     {
         var sources = string.Concat(Files(Path.Combine(Repository.Root, "src"), ".razor", ".cs", ".js").Select(File.ReadAllText));
@@ -41,10 +53,10 @@ public sealed class ManualTests
     }
 
     [Theory]
-    [InlineData("[Chair](chairing.md)", "[Chair](/help/chairing)")]
-    [InlineData("[Roll](clerk.md#keep-the-roll)", "[Roll](/help/clerk#keep-the-roll)")]
+    [InlineData("[Chair](chair-a-meeting.md)", "[Chair](/help/chair-a-meeting)")]
+    [InlineData("[Secretary](clerk.md#without-a-clerk)", "[Secretary](/help/clerk#without-a-clerk)")]
     [InlineData("[Below](#send-it)", "[Below](/help/letters#send-it)")]
-    [InlineData("[Chair](use/chairing.md)", "[Chair](/help/chairing)")]
+    [InlineData("[Chair](use/chair-a-meeting.md)", "[Chair](/help/chair-a-meeting)")]
     [InlineData("[Email](../run/mail.md)", "Email")]
     [InlineData("[Portal](https://example.org/a.md)", "[Portal](https://example.org/a.md)")]
     public void A_link_to_a_page_of_the_manual_becomes_its_address_in_the_hub(string written, string served) =>
