@@ -37,8 +37,8 @@ internal static class Statements
         # Cookies and other services
         Cookies keep you signed in, let you into a briefing, protect forms and remember your choice of light or dark.
 
-        Your device also [keeps unsent text and ballots](/help/getting-started#what-your-device-keeps) until you sign out,
-        or come back after seven days. It remembers how you last sorted each table.
+        Your device also [keeps unsent text and ballots](/help/getting-started#what-your-device-keeps).
+        They stay until you sign out, or come back after seven days. The device remembers how you last sorted each table.
 
         The hub has no advertising or tracking, and its pages load nothing from other sites.
 
