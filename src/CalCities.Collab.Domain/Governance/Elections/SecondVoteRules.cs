@@ -4,7 +4,7 @@ using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Elections;
 
-/// <summary>Officers keep the roll, so it can't decide who takes part when a meeting votes on an office again (ADR 0113).</summary>
+/// <summary>Officers keep the roll, so it can't decide who takes part when a meeting votes on an office again.</summary>
 public static class SecondVoteRules
 {
     /// <summary>Time to read a notice and vote. It is short, since someone who went home unnoticed must not stop the meeting.</summary>

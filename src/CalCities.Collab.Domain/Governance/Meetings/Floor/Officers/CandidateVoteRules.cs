@@ -5,7 +5,7 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>
 /// What a vote on a candidate needs beyond any other vote. Officers keep the roll, so it can't decide who takes part once the office has
-/// been voted on (ADR 113).
+/// been voted on.
 /// </summary>
 public static class CandidateVoteRules
 {
