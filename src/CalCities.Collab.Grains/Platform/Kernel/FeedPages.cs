@@ -29,6 +29,8 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
     /// <summary>About half a second of the fastest writing, for a loop that has fallen behind. A page is at most a megabyte.</summary>
     private const int MaxKept = 16;
 
+    private readonly ConnectionShare connections = new();
+
     /// <summary>Replaced as a whole, so that a read can end while a loop looks through it.</summary>
     private ImmutableArray<FeedPage> kept = [];
 
@@ -57,7 +59,7 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
 
     private async Task<FeedPage> Read(long position, CancellationToken cancel)
     {
-        var stored = await store.ReadAllAfter(position, cancel);
+        var stored = await connections.Use(() => store.ReadAllAfter(position, cancel), cancel);
         var page = new FeedPage(position, stored.IsEmpty ? position : stored[^1].Position,
             [.. stored.Where(one => !FeedPage.Withholds(one.Stream)).Select(one => one.Read<object>(kinds))]);
         if (page.Length > 0)

@@ -32,7 +32,8 @@ internal sealed class FeedRunner(
     {
         var head = await store.Head(cancellationToken);
         feed = new FeedReader(new FeedPages(store, kinds), clock, ending.Token);
-        policyLoops = [.. policies.Select(policy => new PolicyLoop(policy, feed, database, sender, WakeWaiters, clock, ending.Token))];
+        var share = ConnectionShare.Of(database);
+        policyLoops = [.. policies.Select(policy => new PolicyLoop(policy, feed, share, sender, WakeWaiters, clock, ending.Token))];
         foreach (var loop in policyLoops)
             await loop.LoadCheckpoint(head);
         foreach (var index in indexes)
