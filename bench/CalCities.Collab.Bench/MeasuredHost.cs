@@ -102,6 +102,9 @@ internal sealed class MeasuredHost : IAsyncDisposable
         return (heap, WorkingSet);
     }
 
+    /// <summary>Ends it without warning, as kill -9 does.</summary>
+    public void Kill() => process.Kill();
+
     public async ValueTask DisposeAsync()
     {
         if (!process.HasExited)

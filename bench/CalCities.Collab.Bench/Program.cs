@@ -26,6 +26,9 @@ return args switch
     ["committee"] => await Printed(CommitteePages.Measure),
     ["years", var store and ("SQLite" or "PostgreSQL")] => await Printed(() => Years.Measure(store)),
     ["hosts"] => await Printed(Hosts.Measure),
+    ["failover"] => await Printed(() => Failover.Measure(RollCall.Delegates)),
+    ["failover", var electors] when Number(electors, Failover.Fewest, Ballots.Most) is { } many =>
+        await Printed(() => Failover.Measure(many)),
     ["votes"] => await Printed(VotePages.Measure),
     ["ranked"] => await Printed(RankedBallots.Measure),
     ["secret"] => await Printed(EncryptedBallots.Measure),
@@ -61,6 +64,7 @@ static int Usage()
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
         bench years STORE                   the main pages after one year and after ten, on SQLite or PostgreSQL
         bench hosts                         ballots on one host and across two, and loading their meeting; needs PostgreSQL
+        bench failover [ELECTORS]           a roll call while the host that holds its meeting is killed; needs PostgreSQL
         bench votes                         the pages of legislators and counts, with 800,000 votes
         bench ranked                        476 delegates rank eight candidates at once, beside a roll call
         bench secret                        476 secret ballots in a minute, beside a roll call; and one on a slow phone

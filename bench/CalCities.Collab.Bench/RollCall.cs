@@ -84,7 +84,7 @@ internal static class RollCall
     }
 
     /// <summary>As the scoreboard says it to a screen reader.</summary>
-    private static string Tally(int yes, int no) => string.Create(CultureInfo.InvariantCulture, $"{yes} yes, {no} no,");
+    public static string Tally(int yes, int no) => string.Create(CultureInfo.InvariantCulture, $"{yes} yes, {no} no,");
 
     /// <summary>Times are milliseconds; a lag is from the last acknowledgement until a page shows the count.</summary>
     private sealed record Cost(double Acknowledged, double[] Lags, double Renderings, double Bytes, double Host, double Bench);

@@ -51,7 +51,7 @@ public static class Cluster
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = 50_000);
             silo.Configure<ClusterMembershipOptions>(options =>
             {
-                // Quick, so that a roll call goes on: a killed host is voted out in about 2 seconds, a frozen one in 12 to 13.
+                // Quick, so that a roll call goes on: a silent host is voted out in 12 to 13 seconds. KilledHosts drops a killed one.
                 options.ProbeTimeout = TimeSpan.FromSeconds(1);
                 options.NumMissedProbesLimit = 3;
                 options.NumVotesForDeathDeclaration = 1;
@@ -100,6 +100,6 @@ public static class Cluster
         services.AddSingleton<LoggerFactory>();
         services.AddSingleton<OutageLogs>();
         services.Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider => provider.GetRequiredService<OutageLogs>()));
-        services.AddHostedService<DatabaseWatch>();
+        services.AddHostedService<DatabaseWatch>().AddHostedService<KilledHosts>();
     }
 }

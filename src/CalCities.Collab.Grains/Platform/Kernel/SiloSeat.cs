@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -29,7 +30,7 @@ internal sealed class SiloSeat : IDisposable
     /// <summary>What the other hosts know this one by.</summary>
     public X509Certificate2 Certificate { get; private set; } = null!;
 
-    private object Key => new { name = $"silo {Address}" };
+    private object Key => new { name = NameOf(Address) };
 
     /// <exception cref="HubDatabaseException">Cluster:Address or Cluster:SiloPort can't be used, or a live host has them.</exception>
     public static SiloSeat Take(IConfiguration settings, HubDatabaseSetting database)
@@ -80,7 +81,19 @@ internal sealed class SiloSeat : IDisposable
         }
     }
 
+    /// <summary>The addresses whose seat nobody holds now. Asking takes none of them beyond its own statement.</summary>
+    public static async Task<IPEndPoint[]> FreeAmong(DbConnection connection, IEnumerable<IPEndPoint> addresses)
+    {
+        var byName = addresses.Distinct().ToDictionary(NameOf, StringComparer.Ordinal);
+        var free = await connection.QueryAsync<string>(
+            "select name from unnest(@names) name where pg_try_advisory_xact_lock_shared(hashtextextended(name, 0))",
+            new { names = byName.Keys.ToArray() });
+        return [.. free.Select(name => byName[name])];
+    }
+
     public void Dispose() => connection.Dispose();
+
+    private static string NameOf(IPEndPoint address) => $"silo {address}";
 
     private static IPAddress AddressIn(string? given)
     {

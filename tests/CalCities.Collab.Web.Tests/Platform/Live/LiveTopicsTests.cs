@@ -155,6 +155,19 @@ public sealed class LiveTopicsTests
     }
 
     [Fact]
+    public async Task A_stream_that_could_not_be_reached_is_followed_as_soon_as_a_host_is_dropped()
+    {
+        var (me, group) = (log.Join("eq-chair"), Founded());
+        log.BeforeCall = () => throw new TimeoutException();
+        await Watch(me);
+        log.BeforeCall = () => Task.CompletedTask;
+
+        log.Topics.FollowAgain();
+
+        await Until(() => group.Followers == 1);
+    }
+
+    [Fact]
     public async Task What_cannot_be_folded_stops_the_page_there_and_says_so()
     {
         var me = log.Join("eq-chair");

@@ -35,6 +35,9 @@ internal abstract class SharedView
     private readonly ITimer idle;
     private readonly ChangeNotifier notifier;
     private TaskCompletionSource? nextChange;
+
+    /// <summary>Ends the pause after a failure.</summary>
+    private volatile TaskCompletionSource? retryNow;
     private bool started, isIdle, dropped;
     private int renewalDue = 1;
 
@@ -113,6 +116,7 @@ internal abstract class SharedView
     public virtual void Renew()
     {
         Interlocked.Exchange(ref renewalDue, 1);
+        retryNow?.TrySetResult();
         Wake();
     }
 
@@ -236,9 +240,10 @@ internal abstract class SharedView
             {
                 Logger.LogWarning(failure, "{Topic} can't be followed now.", key);
                 Interlocked.Exchange(ref renewalDue, 1);
+                retryNow = new(TaskCreationOptions.RunContinuationsAsynchronously);
                 SetState(LiveState.Behind);
                 var pause = FirstPause * Math.Pow(2, Math.Min(failures++, 10));
-                await Task.Delay(pause < LongestPause ? pause : LongestPause, Clock, stop.Token)
+                await retryNow.Task.WaitAsync(pause < LongestPause ? pause : LongestPause, Clock, stop.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
