@@ -48,6 +48,7 @@ public static class Pages
         builder.Services.AddSingleton<RightsGate>();
         builder.Services.AddSingleton<WaitingPage>();
         builder.Services.AddSingleton<OpenCircuits>();
+        builder.Services.AddScoped<FailedCalls>();
         builder.Services.AddScoped<CircuitHandler, CircuitCap>();
     }
 

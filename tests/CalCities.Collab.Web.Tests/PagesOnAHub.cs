@@ -40,6 +40,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Dispatcher).AddSingleton(Hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(Hub.Services).AddSingleton(_ => Hub.Services.GetRequiredService<Accounts.IAccountBook>());
+        Services.AddSingleton<Outage>().AddScoped<Shell.FailedCalls>();
         Services.AddSingleton(new Settings.Demonstration(IsOn: false));
         ComponentFactories.AddStub<Meetings.BallotReceiver>();
         // Every room that a clerk opens starts it, some time after its first rendering.

@@ -19,6 +19,9 @@ public sealed class Outage
                 or SiloUnavailableException or OrleansMessageRejectionException or ConnectionFailedException
             || IsSignOfOne(failure.InnerException));
 
+    /// <summary>Whether a call to a grain or a database failed, in an outage or otherwise. Anything else is a bug in the caller.</summary>
+    public static bool IsFailedCall(Exception failure) => IsSignOfOne(failure) || CommandDispatcher.IsTransient(failure);
+
     internal void Turn(bool on)
     {
         isOn = on;

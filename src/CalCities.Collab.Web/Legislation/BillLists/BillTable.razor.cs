@@ -9,6 +9,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.BillLists;
@@ -56,7 +57,7 @@ public sealed partial class BillTable
         if (isUndoNew)
         {
             isUndoNew = false;
-            await undoButton.FocusAsync();
+            await undoButton.FocusIfShown();
         }
 
         if (followedFor is not null && followedFor != WhatIsShown())

@@ -66,9 +66,9 @@ public abstract class InboxComponent : LiveComponent
         isCounting = true;
         try
         {
-            (counted, hasMoved) = (list, false);
+            (counted, hasMoved) = (null, false);
             await Prepare(list);
-            Entries = await Reader.Read(Me, list);
+            (Entries, counted) = (await Reader.Read(Me, list), list);
             Counted();
         }
         finally
@@ -87,13 +87,18 @@ public abstract class InboxComponent : LiveComponent
         hasMoved = true;
         try
         {
-            var (list, unread) = (counted, UnreadNotices);
-            if (await Count() && (hasMoved || !ReferenceEquals(counted, list) || UnreadNotices != unread))
-                StateHasChanged();
+            await KeepTrying(CountAfterMove);
         }
         catch (Exception failure) when (!Gone.IsCancellationRequested) // Nothing awaits this, so the page's error boundary gets it.
         {
             await DispatchExceptionAsync(failure);
         }
     });
+
+    private async Task CountAfterMove()
+    {
+        var (list, unread) = (counted, UnreadNotices);
+        if (await Count() && (hasMoved || !ReferenceEquals(counted, list) || UnreadNotices != unread))
+            StateHasChanged();
+    }
 }

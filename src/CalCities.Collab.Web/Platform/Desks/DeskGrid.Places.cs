@@ -1,3 +1,4 @@
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Desks;
@@ -82,7 +83,7 @@ public sealed partial class DeskGrid<T>
     private async Task SortAgain()
     {
         Rearrange();
-        await filterBox.FocusAsync();
+        await filterBox.FocusIfShown();
     }
 
     private sealed record RowPlace(object Order, string Group);

@@ -1,4 +1,5 @@
 using CalCities.Collab.Search;
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 using MudBlazor;
@@ -128,7 +129,7 @@ public sealed partial class DeskGrid<T>
     private async Task HideByItsMenu(DeskColumn<T> column)
     {
         Hide(column, isHidden: true);
-        await filterBox.FocusAsync();
+        await filterBox.FocusIfShown();
     }
 
     /// <summary>The chosen ones stay, also once no row has them.</summary>
@@ -147,7 +148,7 @@ public sealed partial class DeskGrid<T>
     private async Task RemoveFilter(DeskColumn<T> column)
     {
         Only(column, []);
-        await filterBox.FocusAsync();
+        await filterBox.FocusIfShown();
     }
 
     private void GroupBy(string title)
@@ -159,7 +160,7 @@ public sealed partial class DeskGrid<T>
     private async Task Ungroup()
     {
         GroupBy("");
-        await filterBox.FocusAsync();
+        await filterBox.FocusIfShown();
     }
 
     private void Type(ChangeEventArgs change)

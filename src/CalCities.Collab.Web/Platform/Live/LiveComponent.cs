@@ -65,11 +65,10 @@ public abstract class LiveComponent : ScriptComponent
     /// <summary>Calls <see cref="Follow"/> again and renders, when something other than a parameter changes what to watch.</summary>
     protected async Task FollowAgain()
     {
-        isFollowDue = true;
-        if (isFollowRunning)
-            return;
-        await FollowWhileDue();
-        StateHasChanged();
+        var wasRunning = isFollowRunning;
+        await KeepTrying(FollowWhileDue);
+        if (!wasRunning)
+            StateHasChanged();
     }
 
     /// <summary>Watches a stream for the signed-in member; asked for again, the same watch is returned.</summary>
@@ -133,13 +132,14 @@ public abstract class LiveComponent : ScriptComponent
             return;
         Line.Changed -= OnConnectionChanged;
         Line.Changed += OnConnectionChanged;
-        isFollowDue = true;
-        if (!isFollowRunning)
-            await FollowWhileDue();
+        await KeepTrying(FollowWhileDue);
     }
 
     private async Task FollowWhileDue()
     {
+        isFollowDue = true;
+        if (isFollowRunning)
+            return;
         isFollowRunning = true;
         try
         {
@@ -190,11 +190,12 @@ public abstract class LiveComponent : ScriptComponent
         unwanted.AddRange(subscriptions.Keys);
         try
         {
+            // After a failure it may still show what it didn't get to ask for again, so that must stay current.
             await Follow();
+            await Unsubscribe(unwanted);
         }
         finally
         {
-            await Unsubscribe(unwanted);
             unwanted.Clear();
         }
     }

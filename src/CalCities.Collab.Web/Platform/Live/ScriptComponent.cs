@@ -6,9 +6,9 @@ namespace CalCities.Collab.Live;
 
 /// <summary>
 /// A component that may have one script module. It imports the module, starts and stops the script, and ignores calls that fail
-/// because the browser or the component has gone. Nothing is loaded until the component asks for it.
+/// because the browser, the component or its element has gone. Nothing is loaded until the component asks for it.
 /// </summary>
-public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
+public abstract class ScriptComponent : ReadingComponent
 {
     /// <summary>A cached script answers at once; loading one over a phone's connection takes some seconds.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
@@ -17,56 +17,87 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
 
     private IJSObjectReference? module, started;
     private DotNetObjectReference<ScriptComponent>? self;
-    private bool isDisposed;
+
+    /// <summary>The element that the script was last asked for.</summary>
+    private ElementReference? scriptRoot;
 
     [Inject] private protected IJSRuntime Runtime { get; set; } = null!;
 
     protected bool IsScriptStarted => started is not null;
 
-    public virtual async ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        isDisposed = true;
+        await base.DisposeAsync();
         await StopScript();
         self?.Dispose();
     }
 
     /// <summary>
-    /// Calls <c>function(root, owner, settings)</c> of a module, once for the component; false if the page went first. The owner is this
-    /// component, for its [JSInvokable] methods. The function returns an object with <c>stop()</c>, which is called on disposal.
-    /// A dropped connection can lose the call or its answer, so it is repeated: the function must first undo what it did before.
+    /// Calls <c>function(root, owner, settings)</c> of a module, once for each root; false if the root or the page went first. The owner is
+    /// this component, for its [JSInvokable] methods. The function returns an object with <c>stop()</c>, which is called on disposal and
+    /// for a new root. A dropped connection can lose the call or its answer, so it is repeated: the function must first undo what it did.
     /// </summary>
+    /// <exception cref="JSException">The script did not load, or failed although its root is on the page.</exception>
     protected async Task<bool> StartScript(string file, string function, ElementReference root, object? settings = null)
     {
-        if (self is not null || isDisposed)
+        if (HasLeftPage || IsScriptRoot(root))
             return false;
-        self = DotNetObjectReference.Create(this);
-        while (!isDisposed)
+        scriptRoot = root;
+        self ??= DotNetObjectReference.Create(this);
+        await StopScript();
+        while (!HasLeftPage && IsScriptRoot(root))
         {
             try
             {
-                module = await Runtime.InvokeAsync<IJSObjectReference>("import", StartTimeout, file);
-                started = await module.InvokeAsync<IJSObjectReference>(function, StartTimeout, root, self, settings);
-                if (!isDisposed)
-                    return true;
+                var imported = await Runtime.InvokeAsync<IJSObjectReference>("import", StartTimeout, file);
+                var script = await imported.InvokeAsync<IJSObjectReference>(function, StartTimeout, root, self, settings);
+                if (HasLeftPage || !IsScriptRoot(root))
+                {
+                    await Stop(imported, script);
+                    return false;
+                }
+
+                (module, started) = (imported, script);
+                return true;
             }
             catch (Exception gone) when (gone is JSDisconnectedException or ObjectDisposedException)
             {
-                break;
+                return false;
             }
             catch (Exception lost) when (lost is OperationCanceledException or InvalidOperationException)
             {
                 await Task.Delay(RetryPause);
             }
+            catch (JSException)
+            {
+                if (await IsInBrowser(root))
+                    throw;
+                return false;
+            }
         }
 
-        await StopScript();
         return false;
     }
 
-    /// <summary>Calls a function of the object that <see cref="StartScript"/> got. False before that, and if the call was lost.</summary>
-    protected async Task<bool> CallScript(string function, params object?[] arguments) =>
-        started is { } script && await UnlessGone(async () => await script.InvokeVoidAsync(function, arguments));
+    /// <summary>
+    /// Calls a function of the object that <see cref="StartScript"/> got. False before that, and if the call was lost or the root has gone.
+    /// </summary>
+    protected async Task<bool> CallScript(string function, params object?[] arguments)
+    {
+        if (started is not { } script || scriptRoot is not { } root)
+            return false;
+        try
+        {
+            return await UnlessGone(async () => await script.InvokeVoidAsync(function, arguments));
+        }
+        catch (JSException)
+        {
+            if (await IsInBrowser(root))
+                throw;
+            return false;
+        }
+    }
 
     /// <summary>Calls a function of a module that has nothing to start or stop.</summary>
     protected Task CallModule(string file, string function, params object?[] arguments) => UnlessGone(async () =>
@@ -101,22 +132,37 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
         }
     }
 
-    private async Task StopScript()
+    private static async Task Stop(IJSObjectReference imported, IJSObjectReference script)
     {
-        if (self is null)
-            return;
-        var (script, imported) = (started, module);
-        (started, module) = (null, null);
-        await UnlessGone(async () =>
+        try
         {
-            if (script is not null)
+            await UnlessGone(async () =>
             {
                 await script.InvokeVoidAsync("stop");
                 await script.DisposeAsync();
-            }
-
-            if (imported is not null)
                 await imported.DisposeAsync();
-        });
+            });
+        }
+        catch (JSException)
+        {
+            // Its elements have gone by now.
+        }
+    }
+
+    private bool IsScriptRoot(ElementReference root) => scriptRoot is { } known && known.Id == root.Id;
+
+    /// <summary>Someone else's change can take an element away while a call that names it is on its way to the browser.</summary>
+    private async Task<bool> IsInBrowser(ElementReference element)
+    {
+        var isThere = false;
+        await UnlessGone(async () => isThere = await Runtime.InvokeAsync<bool>("document.contains", element));
+        return isThere;
+    }
+
+    private Task StopScript()
+    {
+        var (imported, script) = (module, started);
+        (module, started) = (null, null);
+        return imported is null || script is null ? Task.CompletedTask : Stop(imported, script);
     }
 }

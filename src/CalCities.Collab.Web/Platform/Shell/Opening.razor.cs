@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Shell;
 
 /// <summary>Knows whether parts of a page that is being opened are still reading, and how long they are waited for.</summary>
-public sealed partial class Opening : ComponentBase, IDisposable
+public sealed partial class Opening : HubComponent, IDisposable
 {
     private long began;
     private int reading;

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Components;
 namespace CalCities.Collab.Shell;
 
 /// <summary>A part of a live page that reads before it can show itself: the page's <see cref="Shell.Opening"/> waits for it.</summary>
-public abstract class ReadingComponent : ComponentBase
+public abstract class ReadingComponent : HubComponent
 {
     [CascadingParameter]
     private Opening? Opening { get; set; }

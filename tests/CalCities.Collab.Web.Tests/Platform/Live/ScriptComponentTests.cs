@@ -1,4 +1,7 @@
 using Bunit;
+using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Rendering;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Live;
@@ -52,10 +55,73 @@ public sealed class ScriptComponentTests : BunitContext
         Assert.Equal(["show", "stop"], script.Invocations.Select(call => call.Identifier));
     }
 
+    [Fact]
+    public async Task An_element_that_comes_back_gets_its_script_again()
+    {
+        var panel = Render<Panel>();
+        await panel.Instance.Start();
+
+        panel.Render(given => given.Add(one => one.IsHidden, true));
+        panel.Render(given => given.Add(one => one.IsHidden, false));
+
+        Assert.Equal((true, false), (await panel.Instance.Start(), await panel.Instance.Start()));
+        Assert.Equal(["stop"], script.Invocations.Select(call => call.Identifier));
+    }
+
+    [Fact]
+    public async Task A_call_that_fails_is_a_bug_only_while_its_element_is_in_the_browser()
+    {
+        var panel = Render<Panel>().Instance;
+        await panel.Start();
+        foreach (var function in (string[])["show", "stop"])
+            script.SetupVoid(function).SetException(new JSException("Cannot read properties of null."));
+        var isThere = JSInterop.Setup<bool>("document.contains", _ => true).SetResult(true);
+        await Assert.ThrowsAsync<JSException>(panel.Show);
+
+        isThere.SetResult(false);
+        await panel.Show();
+        await panel.DisposeAsync();
+
+        Assert.Equal(["show", "show", "stop"], script.Invocations.Select(call => call.Identifier));
+    }
+
+    [Fact]
+    public async Task An_element_that_has_gone_is_not_focused()
+    {
+        var focus = JSInterop.SetupVoid("Blazor._internal.domWrapper.focus", _ => true);
+        focus.SetException(new JSException("Unable to focus an invalid element."));
+
+        await Render<Panel>().Instance.Focus();
+
+        Assert.Single(focus.Invocations);
+    }
+
+    [Fact]
+    public void Pages_move_the_focus_only_in_that_way() =>
+        Assert.Equal(["Focusing.cs"],
+            from file in Repository.Sources("src", ".cs", ".razor")
+            where file.Text.Contains(".FocusAsync(", StringComparison.Ordinal)
+            select Path.GetFileName(file.Path), StringComparer.Ordinal);
+
     public sealed class Panel : ScriptComponent
     {
-        public Task<bool> Start() => StartScript("./panel.js", "start", default);
+        private ElementReference root;
+
+        [Parameter] public bool IsHidden { get; set; }
+
+        public Task<bool> Start() => StartScript("./panel.js", "start", root);
 
         public Task Show() => CallScript("show");
+
+        public ValueTask Focus() => root.FocusIfShown();
+
+        protected override void BuildRenderTree(RenderTreeBuilder builder)
+        {
+            if (IsHidden)
+                return;
+            builder.OpenElement(0, "div");
+            builder.AddElementReferenceCapture(1, element => root = element);
+            builder.CloseElement();
+        }
     }
 }

@@ -73,6 +73,18 @@ public sealed class MainLayoutTests : BunitContext
         Assert.Single(layout.FindAll("header.bar"));
     }
 
+    [Fact]
+    public void A_part_of_the_frame_that_fails_says_so_and_the_page_stays()
+    {
+        signedIn.SetAuthorized("Mayor, Davis");
+        ComponentFactories.Add(type => type == typeof(Places), _ => new Fails());
+
+        var layout = Show(body: body => body.AddContent(0, "The agenda"));
+
+        Assert.Equal("The agenda", layout.Find("main").TextContent.Trim());
+        Assert.Equal("Part of this page couldn’t be shown", layout.Find("[role=alert] h2").TextContent);
+    }
+
     [Theory]
     [InlineData("Mayor, Davis", "DA")]
     [InlineData("Council Member, Santa Monica", "SM")]
@@ -91,6 +103,8 @@ public sealed class MainLayoutTests : BunitContext
 
     private sealed class Fails : ComponentBase
     {
+        [Parameter] public string? Here { get; set; }
+
         protected override void OnInitialized() => throw new InvalidOperationException("As a page that fails.");
     }
 }

@@ -1,10 +1,11 @@
 using CalCities.Collab.Live;
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Threads;
 
 /// <summary>A part of "Proposed motions" that sends commands, and shows what came of them in a <see cref="DraftingOutcome"/>.</summary>
-public abstract class DraftingPart : ComponentBase
+public abstract class DraftingPart : HubComponent
 {
     private Func<ElementReference>? focus;
 
@@ -22,6 +23,6 @@ public abstract class DraftingPart : ComponentBase
         var element = focus?.Invoke();
         focus = null;
         if (element is { Context: not null } drawn)
-            await drawn.FocusAsync();
+            await drawn.FocusIfShown();
     }
 }

@@ -100,6 +100,10 @@ public sealed class Sending
         }
     }
 
+    /// <summary>A call of the form's handler failed, before its command or after it.</summary>
+    internal void Interrupt(SendForm form) =>
+        Show(new("Interrupted", "The hub couldn’t finish that. If the page doesn’t show your change, try again."), form, field: null);
+
     internal void Release(SendForm form)
     {
         if (RefusedForm == form)

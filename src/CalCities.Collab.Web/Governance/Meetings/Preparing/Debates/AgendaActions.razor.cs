@@ -3,6 +3,7 @@ using CalCities.Collab.Dockets;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using CalCities.Collab.Referrals;
+using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 
@@ -45,7 +46,7 @@ public sealed partial class AgendaActions
         if (!takesFocus)
             return;
         takesFocus = false;
-        await root.FocusAsync();
+        await root.FocusIfShown();
     }
 
     private string IdOf(string field) => FormattableString.Invariant($"agenda-{field}-{Proposal.Number}");
