@@ -6,7 +6,7 @@ namespace CalCities.Collab.Meetings;
 public sealed record Roll
 {
     /// <summary>By their holders.</summary>
-    public ImmutableSortedDictionary<string, MeetingSeat> Seats { get; init; } = ByMember<MeetingSeat>.None;
+    public ImmutableSortedDictionary<string, MeetingSeat> Seats { get; private init; } = ByMember<MeetingSeat>.None;
 
     /// <summary>Seats that their body vacated during the meeting, as they were last.</summary>
     public ImmutableSortedDictionary<string, MeetingSeat> Vacated { get; init; } = ByMember<MeetingSeat>.None;
@@ -54,7 +54,13 @@ public sealed record Roll
         && PresidingAs?.Role is Role.Chair or Role.ViceChair && !IsByCity
         && FindEver(officer) is not null && Find(officer)?.Seat.Role is not (Role.Chair or Role.ViceChair);
 
-    internal Occupancy Occupancy => Occupancy.Of(Seats);
+    internal Occupancy Occupancy { get; private init; } = Occupancy.None;
+
+    /// <summary>Adds a seat, or replaces the one of its holder.</summary>
+    internal Roll With(MeetingSeat seat) =>
+        this with { Seats = Seats.SetItem(seat.Holder.Value, seat), Occupancy = Occupancy.Without(Find(seat.Holder)).With(seat) };
+
+    internal Roll Without(MemberId seat) => this with { Seats = Seats.Remove(seat.Value), Occupancy = Occupancy.Without(Find(seat)) };
 
     public MeetingSeat? Find(MemberId seat) => seat.Value is { } key ? Seats.GetValueOrDefault(key) : null;
 

@@ -7,10 +7,10 @@ internal static class RollFold
         var (roll, hasBegun) = (before.Roll, before.Phase != Phase.RollOpen);
         return recorded.Event switch
         {
-            MeetingEvent.CheckedIn e => With(roll, new(roll.Find(e.Seat)!.Seat, Attendance.Present, e.IsRemote, e.Occupant, e.Name)),
+            MeetingEvent.CheckedIn e => roll.With(new(roll.Find(e.Seat)!.Seat, Attendance.Present, e.IsRemote, e.Occupant, e.Name)),
             MeetingEvent.SteppedOut e => Marked(roll, e.Seat, Attendance.SteppedOut),
             MeetingEvent.Returned e => Marked(roll, e.Seat, Attendance.Present),
-            MeetingEvent.Left e when e.WasMistaken || !hasBegun => With(roll, MeetingSeat.Empty(roll.Find(e.Seat)!.Seat)),
+            MeetingEvent.Left e when e.WasMistaken || !hasBegun => roll.With(MeetingSeat.Empty(roll.Find(e.Seat)!.Seat)),
             MeetingEvent.Left e => Marked(roll, e.Seat, Attendance.Left),
             MeetingEvent.RollRevised e => Revised(roll, e),
             MeetingEvent.Recused e => Recused(roll, e, before.Results.Length),
@@ -32,16 +32,15 @@ internal static class RollFold
     /// <summary>A roll that is opened anew takes over who has checked in, where they may still sit.</summary>
     public static Roll Opened(Roll before, MeetingEvent.RollOpened e)
     {
-        var seats = e.Seats.ToImmutableSortedDictionary(seat => seat.Holder.Value, TakenOver, StringComparer.Ordinal);
-        return new()
+        var empty = new Roll
         {
-            Seats = seats,
             Alternates = e.Alternates,
             Vacancies = e.Vacancies,
             Recusals = before.Recusals,
             FirstSecretary = e.Seats.FirstOrDefault(seat => seat.IsSecretary)?.Holder,
             TellsOfficers = e.TellsOfficers(),
         };
+        return e.Seats.Aggregate(empty, (roll, seat) => roll.With(TakenOver(seat)));
 
         MeetingSeat TakenOver(RollSeat seat) =>
             before.Find(seat.Holder) is { Occupant: { } sits } known && (sits == seat.Holder || seat.Alternates.Contains(sits))
@@ -55,11 +54,11 @@ internal static class RollFold
         foreach (var seat in e.Vacated.Concat(e.Emptied).Where(seat => before.Find(seat)!.IsOccupied))
             roll = Marked(roll, seat, Attendance.Left);
         foreach (var seat in e.Vacated)
-            roll = roll with { Seats = roll.Seats.Remove(seat.Value), Vacated = roll.Vacated.SetItem(seat.Value, roll.Find(seat)!) };
+            roll = roll.Without(seat) with { Vacated = roll.Vacated.SetItem(seat.Value, roll.Find(seat)!) };
         foreach (var seat in e.Seats)
         {
             var known = roll.FindEver(seat.Holder) ?? MeetingSeat.Empty(seat);
-            roll = With(roll, known with { Seat = seat }) with { Vacated = roll.Vacated.Remove(seat.Holder.Value) };
+            roll = roll.With(known with { Seat = seat }) with { Vacated = roll.Vacated.Remove(seat.Holder.Value) };
         }
 
         return roll;
@@ -81,7 +80,5 @@ internal static class RollFold
     private static Roll PresidedBy(Roll roll, MemberId? member, Byline name) =>
         roll with { Presiding = member, PresidingAs = name, ProTem = roll.ProTem == member ? member : null };
 
-    private static Roll Marked(Roll roll, MemberId seat, Attendance now) => With(roll, roll.Find(seat)! with { Attendance = now });
-
-    private static Roll With(Roll roll, MeetingSeat seat) => roll with { Seats = roll.Seats.SetItem(seat.Holder.Value, seat) };
+    private static Roll Marked(Roll roll, MemberId seat, Attendance now) => roll.With(roll.Find(seat)! with { Attendance = now });
 }
