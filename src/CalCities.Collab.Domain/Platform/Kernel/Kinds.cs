@@ -87,10 +87,11 @@ public sealed class Kinds
         private sealed class Of<TId> : JsonConverter<TId> where TId : struct
         {
             private static readonly PropertyInfo Value = typeof(TId).GetProperty("Value")!;
+            private static readonly ConstructorInvoker Create = ConstructorInvoker.Create(typeof(TId).GetConstructors()[0]);
 
             public override TId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
                 reader.TokenType == JsonTokenType.String
-                    ? (TId)Activator.CreateInstance(typeof(TId), reader.GetString())!
+                    ? (TId)Create.Invoke(reader.GetString())
                     : throw new JsonException($"{typeof(TId).Name} is a string.");
 
             public override void Write(Utf8JsonWriter writer, TId value, JsonSerializerOptions options) =>

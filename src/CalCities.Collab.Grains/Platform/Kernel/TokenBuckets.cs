@@ -38,6 +38,9 @@ public sealed class KeyedBuckets<TKey>(TimeProvider clock) where TKey : notnull
 
     public bool TryTake(TKey key, int perMinute)
     {
+        if (buckets.TryGetValue(key, out var known))
+            return known.TryTake();
+        // Counting takes every lock of the dictionary, so only a new key does it.
         if (buckets.Count > ForgetBeyond)
             foreach (var full in buckets.Where(one => one.Value.IsFull))
                 buckets.TryRemove(full);

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text.Json;
@@ -62,6 +63,8 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
 
     /// <summary>The same for who is here and who is writing.</summary>
     private static readonly Memo<PresenceSignal[], WrittenMessage> Company = new();
+
+    private readonly ConstructorInvoker createId = ConstructorInvoker.Create(idType.GetConstructor([typeof(string)])!);
 
     public override async IAsyncEnumerable<WrittenMessage> Follow(
         LiveTopics topics, Func<Profile, Task<SeenAppointers>> appointers, StreamId stream, MemberId member, long after,
@@ -150,7 +153,7 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
             return ExecuteAnswer.Of(new Outcome.Refused(HubRefusals.BadCommand));
         }
 
-        var to = (IAggregateId<TCommand, TEvent>)Activator.CreateInstance(idType, stream.Key)!;
+        var to = (IAggregateId<TCommand, TEvent>)createId.Invoke(stream.Key);
         return ExecuteAnswer.Of(await dispatcher.Execute(caller, to, id, command, cancel), TVisibility.NumbersAnswers);
     }
 
