@@ -91,7 +91,17 @@ public sealed record Profile(string Office, string? City, Duty Duty, ImmutableAr
     /// <summary>The city meant by an id and a name as accounts say them: the id where there is one, else that of the name.</summary>
     public static CityId? HomeOf(CityId? home, string? city) => home ?? (city is null ? null : CityId.OfName(city));
 
-    public Seat? SeatIn(GroupId group) => Seats.FirstOrDefault(seat => seat.Group == group);
+    public Seat? SeatIn(GroupId group)
+    {
+        // Every check of a right asks this, and a closure for it was a twentieth of a busy host's garbage.
+        foreach (var seat in Seats)
+        {
+            if (seat.Group == group)
+                return seat;
+        }
+
+        return null;
+    }
 
     public Role? RoleIn(GroupId group) => SeatIn(group)?.Role;
 }

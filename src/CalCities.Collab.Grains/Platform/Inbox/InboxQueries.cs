@@ -27,6 +27,9 @@ public sealed class InboxQueries(IHubDatabase database)
     private const string IsShown =
         "i.position = n.position and i.member = @member and i.notice = n.number and n.retracted = 0 and n.replaced = 0";
 
+    /// <summary>The notices that were read last, by their positions. The length is a prime.</summary>
+    private readonly Notice?[] recent = new Notice?[2_039];
+
     /// <summary>Changes when this member's notices do.</summary>
     public static string TopicOf(MemberId member) => $"inbox/{member.Value}";
 
@@ -128,10 +131,18 @@ public sealed class InboxQueries(IHubDatabase database)
             "select position from checkpoints where name = 'index:inbox' and version = @version",
             new { version = InboxIndex.CurrentVersion }, cancellationToken: cancel)), cancel);
 
-    private static async Task<ImmutableArray<InboxRow>> Read(DbConnection connection, string sql, object values, CancellationToken cancel)
+    private async Task<ImmutableArray<InboxRow>> Read(DbConnection connection, string sql, object values, CancellationToken cancel)
     {
         var rows = await connection.QueryAsync<Row>(new CommandDefinition(sql, values, cancellationToken: cancel));
-        return [.. rows.Select(row => row.ToInboxRow())];
+        Func<long, Notice, Notice> shared = Shared;
+        return [.. rows.Select(row => row.ToInboxRow(shared))];
+    }
+
+    /// <summary>All who follow a debate hold its notices while a page is open. Copies would slow each garbage collection.</summary>
+    private Notice Shared(long position, Notice notice)
+    {
+        var place = position % recent.Length;
+        return recent[place] is { } known && known == notice ? known : recent[place] = notice;
     }
 
     private sealed class Row
@@ -157,7 +168,7 @@ public sealed class InboxQueries(IHubDatabase database)
         public int Corrects { get; init; }
         public int Done { get; init; }
 
-        public InboxRow ToInboxRow()
+        public InboxRow ToInboxRow(Func<long, Notice, Notice> shared)
         {
             var notice = new Notice(NoticeTypes.ByName[Type], new SubjectId(Subject), Title, Sentence, Address)
             {
@@ -171,7 +182,7 @@ public sealed class InboxQueries(IHubDatabase database)
                 notice = notice.AsWithdrawal();
             else if (Corrects == 1 && Claim is not null)
                 notice = notice.AsCorrection();
-            return new(Position, Item, Version, DateTimeOffset.FromUnixTimeMilliseconds(At), notice)
+            return new(Position, Item, Version, DateTimeOffset.FromUnixTimeMilliseconds(At), shared(Position, notice))
             {
                 HasEarlier = Cutoff > 0,
                 Claim = Claim is null ? null : new(Claim, Sentence),

@@ -80,6 +80,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             "“June meeting, later” is canceled.", "/meetings/june");
         var excerpt = $"Environmental Quality, {California.Appointment(Soon.AddDays(1))}: No quorum";
         Assert.Equal(canceled with { Excerpt = excerpt, Group = Eq }, (await Of(follower))[0].Notice);
+        Assert.Same((await Of(member))[0].Notice, (await Of(follower))[0].Notice);
     }
 
     [Fact]
