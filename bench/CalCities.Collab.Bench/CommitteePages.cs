@@ -14,10 +14,10 @@ internal static class CommitteePages
 {
     private const int Seats = 42, PagesEach = 10;
 
-    private static readonly GroupId Committee = new("committee");
-    private static readonly MeetingId Meeting = new("meeting");
-    private static readonly ThreadId Debate = new("debate");
-    private static readonly BillId Bill = SomeBills.Observed.Number.Id;
+    public static readonly GroupId Committee = new("committee");
+    public static readonly MeetingId Meeting = new("meeting");
+    public static readonly ThreadId Debate = new("debate");
+    public static readonly BillId Bill = SomeBills.Observed.Number.Id;
 
     public static async Task Measure()
     {
@@ -51,7 +51,8 @@ internal static class CommitteePages
             return await LivePage.Open(host.Address, session, http, $"/meetings/{Meeting}", "Where the room stands");
         });
 
-    private static async Task<List<CookieContainer>> Convene(TestHub hub)
+    /// <summary>Puts a committee in session on a bill that it has discussed, and signs its members in.</summary>
+    public static async Task<List<CookieContainer>> Convene(TestHub hub)
     {
         await hub.Found(Committee.Value, "Committee");
         List<MemberId> members = [];

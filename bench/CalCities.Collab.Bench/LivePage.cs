@@ -97,6 +97,14 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
         await DisposeAsync();
     }
 
+    /// <summary>Tells the host that its tab is closed, as blazor.web.js does, and hangs up.</summary>
+    public async Task Close(Uri host, HttpClient http)
+    {
+        using var form = new FormUrlEncodedContent([new("circuitId", (string?)await started.Task.WaitAsync(Limit))]);
+        using var answer = (await http.PostAsync(new Uri(host, "/_blazor/disconnect"), form)).EnsureSuccessStatusCode();
+        await DisposeAsync();
+    }
+
     public ValueTask DisposeAsync()
     {
         wanted = null;
@@ -160,7 +168,8 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
                 Show(content);
                 _ = Send("OnRenderCompleted", (long)batch, null);
                 break;
-            case InvocationMessage { Target: "JS.BeginInvokeJS", Arguments: [0L, "patchRows", string rows, ..] }:
+            case InvocationMessage { Target: "JS.BeginInvokeJS", Arguments: [0L, string function, string rows, ..] }
+                when function.StartsWith("patchRows", StringComparison.Ordinal):
                 Show(Encoding.UTF8.GetBytes(rows));
                 break;
             case InvocationMessage { Target: "JS.BeginInvokeJS", Arguments: [long call and not 0, var name, var given, int result, _, _] }:

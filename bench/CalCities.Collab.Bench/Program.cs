@@ -23,6 +23,7 @@ return args switch
     ["roll-call", var electors, var guests]
         when Number(electors, RollCall.Fewest, Ballots.Most) is { } many && Number(guests, 1, Ballots.Most) is { } looking =>
         await Printed(() => RollCall.Measure(many, looking, 0)),
+    ["churn"] => await Printed(Churn.Measure),
     ["committee"] => await Printed(CommitteePages.Measure),
     ["years", var store and ("SQLite" or "PostgreSQL")] => await Printed(() => Years.Measure(store)),
     ["hosts"] => await Printed(Hosts.Measure),
@@ -59,6 +60,7 @@ static int Usage()
         bench followers [FOLLOWERS]         /hubs/live beside SignalR and Socket.IO, bare and storing: up to {Followers.Most} followers
         bench ballots [ELECTORS FOLLOWERS]  one vote through the hub: up to {Ballots.Most} electors, and programs that follow the tally
         bench roll-call [ELECTORS GUESTS]   one vote before live meeting pages
+        bench churn                         the host's memory as 300 pages are opened and ended, twelve times
         bench committee                     the memory of a meeting's page with its discussion
         bench watchers WATCHERS             one vote before a gallery, beside a bare event stream and Socket.IO: up to {Watchers.Most}
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
