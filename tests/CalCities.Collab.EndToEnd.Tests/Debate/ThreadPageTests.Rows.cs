@@ -46,7 +46,10 @@ public sealed partial class ThreadPageTests
         await reader.Page.AddInitScriptAsync(
             """
             let patch;
-            const lose = (...rows) => window.loses ? window.lost = true : patch(...rows);
+            const lose = new Proxy({}, {
+              has: () => true,
+              get: (_, feed) => rows => window.loses ? window.lost = true : patch[feed](rows),
+            });
             Object.defineProperty(window, 'patchRows', { get: () => lose, set: own => { patch = own; } });
             """);
         await reader.Page.ReloadAsync();

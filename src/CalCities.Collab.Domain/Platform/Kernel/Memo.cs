@@ -17,6 +17,10 @@ public sealed class Memo<TKey, TResult>(int capacity = 4) where TResult : class
     public TResult Get(object owner, TKey key, Func<TKey, TResult> compute) =>
         Get(owner, key, compute, static (key, _, compute) => compute(key));
 
+    /// <param name="given">Spares the function a closure, where every page asks at every change.</param>
+    public TResult Get<TGiven>(object owner, TKey key, TGiven given, Func<TKey, TGiven, TResult> compute) =>
+        Get(owner, key, (given, compute), static (key, _, state) => state.compute(key, state.given));
+
     /// <param name="compute">Also gets the owner's latest result, if it has one, and may return it to keep it the same object.</param>
     public TResult GetOrReuse(object owner, TKey key, Func<TKey, TResult?, TResult> compute) =>
         Get(owner, key, compute, static (key, latest, compute) => compute(key, latest));

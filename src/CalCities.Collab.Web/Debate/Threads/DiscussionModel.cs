@@ -74,20 +74,17 @@ internal sealed class DiscussionModel
     /// <summary>Moves on to a later view. Returns what a screen reader should say of others' new posts, if there are any.</summary>
     public string? Apply(ThreadView view, Viewer viewer, DateOnly day)
     {
-        var added = view.Posts.GetRange(View.Posts.Count, view.Posts.Count - View.Posts.Count);
-        var byOthers = added.Count(post => post.Author != viewer.Member);
+        var added = NewPosts.Between(View, view);
         var isMoreThanPosts = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
         (View, Viewer, today) = (view, viewer, day);
-        HasWritten |= byOthers < added.Count;
+        HasWritten |= added.HasOneBy(viewer.Member);
         allPosts.Follow(view.Posts.Count, IsEndInSight && filtered is null);
         filtered?.Follow(view, IsEndInSight);
-        if (isMoreThanPosts || added.Exists(post => post.Stance == Stance.Question))
+        if (isMoreThanPosts || added.HasQuestion)
             Reader = Reader.WithRights(viewer.Profile, view, isPage);
         if (isMoreThanPosts)
             PlaceLines();
-        if (byOthers == 1)
-            return $"New post by {added.First(post => post.Author != viewer.Member).By.DisplayName}";
-        return byOthers == 0 ? null : Plural.Of(byOthers, "new post");
+        return added.AnnouncementFor(viewer.Member);
     }
 
     public void SetFilter(PostFilter filter)

@@ -21,12 +21,13 @@ public sealed class BlazorInternalsTests
         List<Type> described = [];
         settings.TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { info => described.Add(info.Type) } };
         using var owner = DotNetObjectReference.Create(this);
+        var none = new Dictionary<string, Version>(StringComparer.Ordinal);
 
-        var written = JsonSerializer.Serialize<object?[]>([7, "Davis", null, new object(), new { MayWrite = true }, owner], settings);
+        var written = JsonSerializer.Serialize<object?[]>([7, "Davis", null, new object(), none, new { MayWrite = true }, owner], settings);
 
-        Assert.Equal("""[7,"Davis",null,{},{"mayWrite":true},{"__dotNetObject":1}]""", written);
+        Assert.Equal("""[7,"Davis",null,{},{},{"mayWrite":true},{"__dotNetObject":1}]""", written);
         Assert.Contains(typeof(int), described);
-        Assert.DoesNotContain(described, type => type.IsInterface);
+        Assert.DoesNotContain(described, type => type.IsInterface || type == typeof(Version));
         Assert.Equal(7, Assert.IsType<JsonElement>(JsonSerializer.Deserialize<object>("7", settings)).GetInt32());
     }
 
@@ -40,7 +41,7 @@ public sealed class BlazorInternalsTests
 
         channel.Send(new(IsWhole: true, new(StringComparer.Ordinal) { ["row"] = "Davis" }));
 
-        Assert.Equal([(isGone, $$$"""patchRows ["{{{channel.Id}}}",{"isWhole":true,"parts":{"row":"Davis"}}]""")], runtime.Calls);
+        Assert.Equal([(isGone, $$$"""patchRows.{{{channel.Id}}} [{"isWhole":true,"parts":{"row":"Davis"}}]""")], runtime.Calls);
     }
 
     [Fact]

@@ -6,7 +6,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>The posts on a page, in their order. Pages that show the same part of the same filtered view share one list.</summary>
 internal sealed class PostList
 {
-    private static readonly Memo<(ImmutableArray<PostId>, DateOnly, BillId?), ConcurrentDictionary<(int, int), PostList>> Windows = new(1);
+    private static readonly Memo<(ImmutableArray<PostId>, DateOnly, BillId?), ConcurrentDictionary<(int From, int To), PostList>> Windows =
+        new(1);
     private static readonly Memo<object, SharedPost[]> Changes = new();
 
     /// <summary>Stands for this list as a key, so that no list keeps an earlier one alive.</summary>
@@ -31,8 +32,10 @@ internal sealed class PostList
 
     public static PostList Of(ThreadView view, PostWindow window, DateOnly today) => Windows
         .Get(view.Posts, (view.Pins, today, view.Head?.Bill), static _ => new())
-        .GetOrAdd((window.From, window.To), _ => new(view, Enumerable.Range(window.From, window.To - window.From), today));
+        .GetOrAdd((window.From, window.To),
+            static (part, of) => new(of.view, Enumerable.Range(part.From, part.To - part.From), of.today), (view, today));
 
     /// <summary>The posts that are new or have changed.</summary>
-    public SharedPost[] Since(PostList? before) => before is null ? All : Changes.Get(this, before.token, _ => [.. All.Except(before.All)]);
+    public SharedPost[] Since(PostList? before) =>
+        before is null ? All : Changes.Get(this, before.token, (All, before), static (_, lists) => [.. lists.All.Except(lists.before.All)]);
 }

@@ -19,10 +19,10 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     {
         var changed = posts.Since(before);
         if (readerBefore is not null && reader != readerBefore)
-            changed = [.. changed.Union(posts.All.Where(post => LooksDifferent(post, reader)))];
+            changed = [.. changed.Union(LookDifferent(posts, reader))];
         if (before is null || changed.Length > 0 || announcement is not null || (posts != before && !posts.All.SequenceEqual(before.All)))
         {
-            var sent = channel is null ? [] : Array.FindAll(changed, post => !reader.IsDrawnByBlazor(post));
+            var sent = channel is null ? [] : ForChannel(changed, reader);
             channel?.Send(PatchOf(posts, sent, reader, announcement));
             if (sent.Length < changed.Length || DrawnByBlazor.Count > 0)
                 SetDrawnByBlazor(channel is null ? posts.All : Array.FindAll(posts.All, reader.IsDrawnByBlazor));
@@ -31,21 +31,37 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         (before, readerBefore) = (posts, reader);
     }
 
+    /// <summary>Nearly always all of them, and then nothing is copied.</summary>
+    private static SharedPost[] ForChannel(SharedPost[] rows, PostReader reader)
+    {
+        foreach (var row in rows)
+        {
+            if (reader.IsDrawnByBlazor(row))
+                return [.. rows.Except(rows.Where(reader.IsDrawnByBlazor))];
+        }
+
+        return rows;
+    }
+
     private static HtmlPatch PatchOf(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
     {
-        return rows.Length is 1 or 2 ? SmallPatches.Get(posts, (HtmlOf(rows[0]), HtmlOf(rows[^1]), announcement), _ => Create()) : Create();
+        if (rows.Length is not (1 or 2))
+            return NewPatch(posts, rows, reader, announcement);
+        return SmallPatches.Get(posts, (HtmlOf(rows[0], reader), HtmlOf(rows[^1], reader), announcement), (posts, rows, reader),
+            static (key, of) => NewPatch(of.posts, of.rows, of.reader, key.Announcement));
+    }
 
-        string HtmlOf(SharedPost post) => post.Html(reader.LookOf(post)).Markup.Value;
-
-        HtmlPatch Create() => new(false, rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row), StringComparer.Ordinal))
+    private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, PostReader reader, string? announcement) =>
+        new(false, rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, reader), StringComparer.Ordinal))
         {
             Order = posts.NumberRanges,
             Announcement = announcement,
         };
-    }
 
-    private bool LooksDifferent(SharedPost post, PostReader reader) =>
-        (reader.IsDrawnByBlazor(post), reader.LookOf(post)) != (readerBefore!.IsDrawnByBlazor(post), readerBefore.LookOf(post));
+    private static string HtmlOf(SharedPost post, PostReader reader) => post.Html(reader.LookOf(post)).Markup.Value;
+
+    private IEnumerable<SharedPost> LookDifferent(PostList posts, PostReader reader) => posts.All.Where(post =>
+        (reader.IsDrawnByBlazor(post), reader.LookOf(post)) != (readerBefore!.IsDrawnByBlazor(post), readerBefore.LookOf(post)));
 
     private void SetDrawnByBlazor(SharedPost[] drawn) => DrawnByBlazor = drawn.SequenceEqual(DrawnByBlazor) ? DrawnByBlazor : drawn;
 }

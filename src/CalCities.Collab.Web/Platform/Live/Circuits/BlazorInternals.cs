@@ -17,8 +17,11 @@ internal static class BlazorInternals
     {
         try
         {
-            if (!Try(script, runtime => BeginInvokeJS(runtime, taskId: 0, function, arguments, JSCallResultType.JSVoidResult, 0)))
+            if (!Try(script, (function, arguments), static (runtime, call) =>
+                    BeginInvokeJS(runtime, taskId: 0, call.function, call.arguments, JSCallResultType.JSVoidResult, 0)))
+            {
                 await script.InvokeVoidAsync(function, JsonSerializer.Deserialize<object[]>(arguments));
+            }
         }
         catch (Exception gone) when (gone is JSDisconnectedException or InvalidOperationException or OperationCanceledException)
         {
@@ -38,7 +41,7 @@ internal static class BlazorInternals
         services.AddScoped(provider =>
         {
             var script = (IJSRuntime)create(provider, null);
-            Try(script, runtime => SettingsOf(runtime).Converters.Add(new ByRuntimeType()));
+            Try(script, new ByRuntimeType(), static (runtime, converter) => SettingsOf(runtime).Converters.Add(converter));
             return script;
         });
     }
@@ -50,11 +53,11 @@ internal static class BlazorInternals
     private static extern void BeginInvokeJS(
         JSRuntime runtime, long taskId, string function, string? arguments, JSCallResultType result, long target);
 
-    private static bool Try(IJSRuntime script, Action<JSRuntime> use)
+    private static bool Try<T>(IJSRuntime script, T given, Action<JSRuntime, T> use)
     {
         try
         {
-            use((JSRuntime)script);
+            use((JSRuntime)script, given);
             return true;
         }
         catch (Exception changed) when (changed is MissingMethodException or InvalidCastException)
@@ -70,7 +73,8 @@ internal static class BlazorInternals
 
         public override void Write(Utf8JsonWriter writer, object value, JsonSerializerOptions options)
         {
-            if (value.GetType() == typeof(object))
+            // Blazor opens each circuit with two empty dictionaries, whose types take 7 KiB to describe.
+            if (value.GetType() == typeof(object) || value is System.Collections.IDictionary { Count: 0 })
                 writer.WriteRawValue("{}");
             else
                 JsonSerializer.Serialize(writer, value, value.GetType(), options);

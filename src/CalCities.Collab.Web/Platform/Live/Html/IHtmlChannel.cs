@@ -28,7 +28,10 @@ internal sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts
     public string? Announcement { get; init; }
 
     /// <summary>It is serialized once, however many pages get it.</summary>
-    internal string Text => field ??= JsonSerializer.Serialize(this, Json);
+    internal string Arguments => field ??= $"[{Text}]";
 
+    /// <inheritdoc cref="Arguments" />
     internal byte[] ServerSentEvent => field ??= Encoding.UTF8.GetBytes($"data: {Text}\n\n");
+
+    private string Text => JsonSerializer.Serialize(this, Json);
 }

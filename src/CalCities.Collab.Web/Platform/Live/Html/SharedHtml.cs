@@ -21,12 +21,22 @@ public sealed class SharedHtml
     /// <param name="content">Has no handlers, needs no services and waits for nothing.</param>
     public static SharedHtml Of(RenderFragment content) => new(Render(content, NoServices).GetAwaiter().GetResult());
 
+    /// <summary>Renders a value once for all pages that ask for it with the same owner (<see cref="Memo{TKey, TResult}"/>).</summary>
+    /// <param name="draw">A static method, since it must show nothing but the value.</param>
+    public static MarkupString For<T>(object owner, T value, Func<T, RenderFragment> draw) =>
+        Rendered<T>.Known.Get(owner, (value, draw), static key => Of(key.Draw(key.Value))).Markup;
+
     internal static async Task<string> Render(RenderFragment content, IServiceProvider services)
     {
         await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
         var parameters = new Dictionary<string, object?>(StringComparer.Ordinal) { [nameof(Root.Content)] = content };
         return await renderer.Dispatcher.InvokeAsync(
             () => renderer.BeginRenderingComponent<Root>(ParameterView.FromDictionary(parameters)).ToHtmlString());
+    }
+
+    private static class Rendered<T>
+    {
+        public static readonly Memo<(T Value, Func<T, RenderFragment> Draw), SharedHtml> Known = new();
     }
 
     private sealed class Root : ComponentBase

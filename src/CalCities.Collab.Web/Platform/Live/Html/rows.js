@@ -69,8 +69,11 @@ function rowsOf(feed) {
   return rows;
 }
 
-/** @param {string} feed @param {HtmlPatch} patch */
-const patchRows = (feed, patch) => rowsOf(feed).apply(patch);
+// The hub calls patchRows.FEED(patch), where FEED is any list's name.
+const patchRows = new Proxy({}, {
+  has: () => true,
+  get: (_, feed) => (/** @type {HtmlPatch} */ patch) => rowsOf(String(feed)).apply(patch),
+});
 Object.assign(window, { patchRows });
 
 // It stands right after its list, so the rows are there before anything is painted. It is the list's live region too.
