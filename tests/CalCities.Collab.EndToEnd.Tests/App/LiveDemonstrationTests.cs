@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 public sealed class LiveDemonstrationTests(Chromium chromium)
 {
     [Fact]
-    public async Task A_visitor_follows_one_bill_from_her_post_to_its_hearing_and_then_chairs_a_vote()
+    public async Task A_visitor_follows_one_bill_from_her_post_to_its_hearing_and_then_takes_the_other_tours_and_this_one_again()
     {
         await using var host = await HostProcess.Start(null, "--Demo:Small=false", "--Demo:Actors=true");
         await using var phone = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
@@ -17,14 +17,22 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(phone.Page.Locator("main")).ToContainTextAsync("Wednesday, March 11, 2026");
         await Expect(Part(phone, "Vote")).ToContainTextAsync("still to vote");
         Assert.Empty(await phone.SeriousBarriers());
+        await Expect(Button(phone, "Take the three-minute tour")).ToBeInViewportAsync();
         await TakesTheTour(phone);
 
         await using var chair = await chromium.Visit(host.Address, new(Width: 1400, Height: 900));
         await chair.Page.GotoAsync("/");
-        await Press(chair, "Chair it");
+        await Press(chair, "Chair a vote");
         await Press(chair, "Open the roll call");
         await Expect(chair.Page.FrameLocator("[title='A member’s phone']").Locator("main")).ToContainTextAsync("Recorded");
         await Expect(chair.Page.FrameLocator("[title='The wall']").Locator(".wall")).ToContainTextAsync("Yes");
+        await Press(chair, "Yes");
+        await Expect(Guide(chair)).ToContainTextAsync("Everyone has answered.");
+        await Press(chair, "Close the vote");
+        await Expect(Guide(chair)).ToContainTextAsync("Tour done.");
+
+        await WorksAsStaff(phone);
+        await TakesTheTourAgain(phone);
         await chair.Leave();
 
         await phone.Page.EmulateMediaAsync(new() { Media = Media.Print });
@@ -40,11 +48,58 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await phone.Leave();
     }
 
-    private static async Task TakesTheTour(Visitor phone)
+    private static ILocator Guide(Visitor visitor) => visitor.Page.GetByRole(AriaRole.Complementary, new() { Name = "Guide" });
+
+    private static async Task FollowTheGuide(Visitor visitor, string link)
     {
-        var (guide, main) = (phone.Page.GetByRole(AriaRole.Complementary, new() { Name = "Guide" }), phone.Page.Locator("main"));
+        await Guide(visitor).GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).ClickAsync();
+        await visitor.Loaded();
+    }
+
+    private static async Task WorksAsStaff(Visitor phone)
+    {
+        await FollowTheGuide(phone, "More to try");
+        await Press(phone, "Work as league staff");
+        await Press(phone, "Put on the agenda");
+        await Expect(phone.Page.GetByLabel("Committee and meeting")).ToHaveValueAsync("cs-next");
+        await Press(phone, "Put on the agenda");
+        await FollowTheGuide(phone, "Go there");
+        await Press(phone, "Post the changed agenda");
+        await FollowTheGuide(phone, "Open it");
+        var form = phone.Page.GetByRole(AriaRole.Form, new() { Name = "Staff position on this bill" });
+        await Expect(form.Locator("blockquote")).ToHaveTextAsync([new Regex("automated tools")]);
+        await Press(phone, "Cite Summary of Existing Policy and Guiding Principles 3.4");
+        await Expect(form.Locator("#say-note")).ToHaveValueAsync("See /library/policy/3/3.4.");
+        await Press(phone, "Take the position");
+        await Expect(phone.Page.Locator(".card.done")).ToBeFocusedAsync();
+        await Expect(form).ToBeHiddenAsync();
+        await Expect(Guide(phone)).ToContainTextAsync("Tour done.");
+        await FollowTheGuide(phone, "See it");
+        await Expect(phone.Page.Locator("main")).ToContainTextAsync("Automated decision systems");
+    }
+
+    /// <summary>The chair's page is still open meanwhile.</summary>
+    private static async Task TakesTheTourAgain(Visitor phone)
+    {
+        await FollowTheGuide(phone, "More to try");
         await Press(phone, "Join the debate");
         await phone.Loaded();
+        await phone.WritingBox().FillAsync("We still would.");
+        await phone.PostButton().ClickAsync();
+        await FollowTheGuide(phone, "Go in");
+        await Press(phone, "Yes");
+        await FollowTheGuide(phone, "See the bill");
+        await FollowTheGuide(phone, "Watch");
+        await Expect(phone.Page.Locator("h1")).ToHaveTextAsync("Assembly Natural Resources");
+        await Expect(Guide(phone)).ToContainTextAsync("Your legislator’s vote comes in here.");
+    }
+
+    private static async Task TakesTheTour(Visitor phone)
+    {
+        var (guide, main) = (Guide(phone), phone.Page.Locator("main"));
+        await Press(phone, "Take the three-minute tour");
+        await phone.Loaded();
+        await Expect(phone.Posts().GetByText("Where do you stand?")).ToBeInViewportAsync();
         await phone.Page.GetByRole(AriaRole.Group, new() { Name = "Your stance" }).GetByText("If amended").ClickAsync();
         await Press(phone, "Skip");
         await phone.WritingBox().FillAsync("Our council would support this if the applicant pays for the hearing.");
@@ -52,7 +107,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(phone.Posts()).ToContainTextAsync("Our council would support this");
         var (above, title) = (await guide.BoundingBoxAsync(), await main.Locator("h1").BoundingBoxAsync());
         Assert.True(title!.Y >= above!.Y + above.Height, "The guide covers the debate's title.");
-        await Next("Vote", picture: "1-debate");
+        await Next("Go in", picture: "1-debate");
 
         await Expect(Button(phone, "Yes")).ToBeVisibleAsync();
         await Expect(Part(phone, "Discussion")).ToContainTextAsync("Where the room stands");
@@ -64,6 +119,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Next("Watch", picture: "3-position");
         await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594");
         await Picture("4-hearing");
+        await Expect(guide).ToContainTextAsync("Tour done.");
         Assert.Empty(await phone.SeriousBarriers());
 
         async Task Next(string name, string? picture)

@@ -41,6 +41,8 @@ internal static partial class PageMistakes
         return Found("markup as text", Markup().Matches(text))
             .Concat(Found("two periods", TwoPeriods().Matches(text)))
             .Concat(Found("a raw id", RawId().Matches(text)))
+            .Concat(Found("one with a plural", OneWithPlural().Matches(text)))
+            .Concat(Found("two names for one office", TwoNames().Matches(text)))
             .Concat(Found("an enum's name", JoinedWords().Matches(text).Where(word => EnumNames.Contains(word.Value))))
             .Concat(page.QuerySelectorAll("a").Where(IsEmpty).Select(link => $"an empty link: {link.OuterHtml}"))
             .Distinct(StringComparer.Ordinal);
@@ -87,10 +89,20 @@ internal static partial class PageMistakes
     [GeneratedRegex(@"\w\.\.(?!\.)")]
     private static partial Regex TwoPeriods();
 
-    /// <summary>The id of a bill, a persona or a new stream, or an object that was printed whole. One in an address is fine.</summary>
+    /// <summary>The id of a bill, a persona, a city or a new stream, or an object printed whole. One in an address is fine.</summary>
     [GeneratedRegex(@"(?<![\w/=.@-])(\d{9}[A-Z]{2,6}\d+|[a-z]+-(member-\d+|vice-chair|chair)(?<!\b(vice|co)-chair)|[a-z]?[0-9a-f]{32}|"
-        + @"[0-9a-f]{16})(?![\w@-])|\w \{ \w+ = |\b(System|CalCities)\.[A-Z]")]
+        + @"[0-9a-f]{16}|city\.(?!(?:gov|org|com|example)\b)[a-z][a-z-]+)(?![\w@-])|\w \{ \w+ = |\b(System|CalCities)\.[A-Z]")]
     private static partial Regex RawId();
+
+    /// <summary>"1 Board members" or "1 of 476 cities have". A 1 after a name, as in "District 1 votes", counts nothing.</summary>
+    [GeneratedRegex(@"(?<![\w.,:/#–-]|[A-Z][A-Za-z]+ )1 ((Board |member |new |more |other |open |voting |unread |policy |regional )?"
+        + "(members|people|cities|groups|committees|divisions|departments|caucuses|seats|votes|ballots|bills|letters|posts|replies|"
+        + @"items|meetings|hearings|discussions|questions|results|places|files|changes|days|hours|minutes)|"
+        + @"of [\d,]+( [a-z]+){0,2} (have|are|were))\b")]
+    private static partial Regex OneWithPlural();
+
+    [GeneratedRegex(@"(?<![Vv]ice )\b(President and Chair|Chair and President)\b")]
+    private static partial Regex TwoNames();
 
     [GeneratedRegex(@"\b([A-Z][a-z]+){2,}\b")]
     private static partial Regex JoinedWords();

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Web;
+using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -27,7 +28,7 @@ internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisp
     ];
 
     private readonly Dictionary<string, Visitor> visitors = [];
-    private readonly HashSet<string> openedRoutes = [], kindsSeenInBrowser = [];
+    private readonly HashSet<string> openedRoutes = [], kindsSeenInBrowser = [], routesWithFormsSent = [];
     private readonly Dictionary<string, string> mistakes = [];
 
     /// <summary>Each mistake once, with who first saw it where.</summary>
@@ -89,6 +90,9 @@ internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisp
             openedRoutes.Add(route);
             using var page = await new HtmlParser().ParseDocumentAsync(await answer.Content.ReadAsStringAsync());
             Note(persona, address.PathAndQuery, PageMistakes.In(page));
+            var forms = page.QuerySelectorAll("form[data-download], form[method=get]:has([type=date])");
+            foreach (var form in forms.Length > 0 && routesWithFormsSent.Add(route) ? forms.ToList() : [])
+                Note(persona, address.PathAndQuery, await SendWrongly(client, address, form));
             foreach (var link in page.Links.Select(link => link.GetAttribute("href")!).Where(links.Add))
                 waiting.Enqueue(new Uri(hub.Address, link));
             if (kindsSeenInBrowser.Add(KindOf(route, address)) || Effort.IsLong)
@@ -100,6 +104,33 @@ internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisp
     {
         foreach (var visitor in visitors.Values)
             await visitor.DisposeAsync();
+    }
+
+    /// <summary>Sends a plain form with its dates in reverse and a wrong year, and names each bare answer.</summary>
+    private static async Task<List<string>> SendWrongly(HttpClient client, Uri page, IElement form)
+    {
+        using var fields = new FormUrlEncodedContent(form.QuerySelectorAll("input[name]").Select((field, place) =>
+            KeyValuePair.Create(field.GetAttribute("name")!, field switch
+            {
+                _ when field.Matches("[type=date]") => FormattableString.Invariant($"{2025 - place}-01-15"),
+                _ when field.Matches("[name=year]") => "1",
+                _ => field.GetAttribute("value") ?? "",
+            })));
+        var buttons = form.Owner!.QuerySelectorAll("[formaction]").Where(one => form.Contains(one) || one.Matches($"[form='{form.Id}']"));
+        List<string> bare = [];
+        foreach (var action in buttons.Select(button => button.GetAttribute("formaction")).Append(form.GetAttribute("action")))
+        {
+            using var answer = form.Matches("[method=post]")
+                ? await client.PostAsync(new Uri(page, action), fields)
+                : await client.GetAsync(new Uri(page, $"{action}?{await fields.ReadAsStringAsync()}"));
+            if (answer.StatusCode < HttpStatusCode.BadRequest)
+                continue;
+            using var shown = await new HtmlParser().ParseDocumentAsync(await answer.Content.ReadAsStringAsync());
+            if (shown.QuerySelector("main:has(h1) a") is null)
+                bare.Add($"a bare error page: {action}");
+        }
+
+        return bare;
     }
 
     private static string KindOf(string route, Uri address) =>

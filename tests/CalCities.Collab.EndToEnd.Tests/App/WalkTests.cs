@@ -31,7 +31,7 @@ public sealed class WalkTests(Chromium chromium)
         $"/hearings/{Hearing}/suspense", $"/hearings/{Hearing}/call/{Bill}", $"/hearings/{Hearing}/note/{Bill}",
         "/bills/202520260AB1018/changes",
         "/agendas/rt-last/minutes", "/meetings/rt-last/correct", "/meetings/rt-last/paper", "/meetings/eq-next/credentials",
-        "/meetings/rt-last/statement", "/threads?show=mine", "/demo", "/demo/phone/rt-last",
+        "/meetings/rt-last/statement", "/threads?show=mine", "/demo", "/demo/phone/rt-last", "/people/delegate-001",
         "/meetings/eq-next/phone", "/elections/secret-president", "/elections/secret-president/inspect", "/groups/latino/election",
         "/me/sign-on", "/admin/accounts/merge?from=eq-member-01&into=eq-member-02", "/admin/accounts/question", "/admin/library/changes",
     ];
@@ -120,6 +120,12 @@ public sealed class WalkTests(Chromium chromium)
         await Step(Winner, new ElectionCommand.Cast(1, [[1, 2]], City: null));
         await Step(Staff, new ElectionCommand.Close(1));
         await Step(Staff, new ElectionCommand.Declare(1));
+        foreach (var address in (string[])["/groups/womens?tab=people", "/league/womens", $"/people/{Winner}"])
+        {
+            var main = (await walk.Open(Winner, address)).Page.Locator("main");
+            await Expect(main).ToContainTextAsync("President");
+            await Expect(main.Locator(".chip", new() { HasTextString = "Chair" })).ToHaveCountAsync(0);
+        }
 
         async Task Step(string by, ElectionCommand command)
         {

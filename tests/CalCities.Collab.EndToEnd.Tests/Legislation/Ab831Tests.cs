@@ -93,7 +93,7 @@ public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
     {
         await admin.Page.GetByLabel("The Legislature’s zip").SetInputFilesAsync(extract.Zip());
         await Press(admin, "Upload it");
-        await Assertions.Expect(admin.Page.Locator("#imports")).ToContainTextAsync($"1 bills: {came}");
+        await Assertions.Expect(admin.Page.Locator("#imports")).ToContainTextAsync($"1 bill: {came}");
     }
 
     private async Task<Visitor> Enter(string persona, string at)

@@ -110,7 +110,7 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
     {
         using var answer = await league.Staff.Submit("/me", "/letters/nothing/record");
 
-        Assert.Equal((HttpStatusCode.NotFound, LetterRefusals.NoSuchMeasure.Sentence), (answer.StatusCode, await answer.Text()));
+        Assert.Equal((HttpStatusCode.NotFound, LetterRefusals.NoSuchMeasure.Sentence), (answer.StatusCode, await answer.Reason()));
     }
 
     private static (string, object)[] Edition(string title, string adopted = "2022-05-13") =>

@@ -6,7 +6,8 @@ namespace CalCities.Collab.Library;
 public static class PolicySuggestions
 {
     private static readonly HashSet<string> Common = StemsOf(
-        "a act an and as at by california city for from government in law league local of on or program public state the to with");
+        "a act an and as at by california city for from government in law league local of on or program public state the to with "
+        + "agency department requirement system");
 
     private static readonly Memo<Edition, List<(Passage Passage, HashSet<string> Stems)>> Known = new();
 

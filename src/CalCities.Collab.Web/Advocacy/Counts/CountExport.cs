@@ -4,6 +4,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.CityActions;
 using CalCities.Collab.Hearings;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
@@ -37,7 +38,7 @@ internal static class CountExport
             return Results.NotFound();
         var (known, now) = ((await hearings.Of(bill, cancel)).Rows, clock.GetUtcNow());
         if (Venue.AllOf(view, known, now).FirstOrDefault(one => at is null || one.Location == at) is not { } venue)
-            return Results.Text("The bill has moved on. Open its count again.", statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult("The bill has moved on. Open its count again.", StatusCodes.Status404NotFound);
 
         var legislature = await topics.Legislature(cancel);
         var leans = (await topics.Read(CountId.Of(bill), viewer, cancel)).View ?? CountView.Empty;

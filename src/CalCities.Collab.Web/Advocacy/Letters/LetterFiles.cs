@@ -4,6 +4,7 @@ using CalCities.Collab.BillLists;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Files;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Library;
@@ -29,14 +30,14 @@ public static class LetterFiles
 
         void Map(string file, string type, Func<Paper, PaperPress, byte[]> bytes) =>
             app.MapGet($"/letters/{{bill}}/{{city}}/{{number}}/{file}", async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock, string bill, string city, string number) =>
-                await Look(topics, http, CityLettersId.Of(new(city), new(bill)), number, clock) is not { } paper ? Results.Text(LetterRefusals.NoSuchLetter.Sentence, statusCode: StatusCodes.Status404NotFound)
+                await Look(topics, http, CityLettersId.Of(new(city), new(bill)), number, clock) is not { } paper ? new RefusalResult(LetterRefusals.NoSuchLetter.Sentence, StatusCodes.Status404NotFound)
                 : Results.File(bytes(paper, press), type, $"{bill}-{city}-{file}"));
 
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.
         app.MapPost("/letters/{bill}/record", async (HttpContext http, IFormCollection form, LetterQueries letters, LiveTopics topics, PaperPress press, IAudit audit, TimeProvider clock, string bill) =>
         {
             if (BillNumber.Of(new(bill)) is null)
-                return Results.Text(LetterRefusals.NoSuchMeasure.Sentence, statusCode: StatusCodes.Status404NotFound);
+                return new RefusalResult(LetterRefusals.NoSuchMeasure.Sentence, StatusCodes.Status404NotFound);
             var sent = (await letters.SentOn(new(bill), http.RequestAborted)).Rows;
             await audit.Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the letters on {bill}.");
             http.Response.ContentType = "application/zip";

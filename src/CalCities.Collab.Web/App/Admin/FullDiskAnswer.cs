@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.AspNetCore.Diagnostics;
 
@@ -13,7 +14,7 @@ internal sealed class FullDiskAnswer : IExceptionHandler
     {
         if (!httpContext.RequestServices.GetRequiredService<DiskRoom>().Explains(exception))
             return false;
-        await Results.Text(Sentence, statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(httpContext);
+        await new RefusalResult(Sentence, StatusCodes.Status503ServiceUnavailable).ExecuteAsync(httpContext);
         return true;
     }
 }

@@ -32,20 +32,26 @@ internal sealed class DemoArrival(
         if (services.GetService<DemoActors>() is { } actors)
             await actors.Prepare(tour, cancel);
         var (audience, member) = (services.GetService<DemoAudience>(), new MemberId(tour.Persona));
-        var taken = new TourTaken(tour, clock.GetUtcNow(), audience?.Meeting);
+        var taken = new TourTaken(tour, clock.GetUtcNow(), audience?.Meeting, audience?.StoryHearing);
         if (tour == Tour.Story && await Presence.ProfileOf(grains, member) is { } profile)
-            return (taken, $"{Story.DebatePage}#post-{await Read(new(member, profile), Story.Debate, leave: 0, cancel)}");
+        {
+            // With nothing unread, only her own post takes her away from the question in the first one.
+            await Read(new(member, profile), Story.Debate, leave: 0, cancel);
+            return (taken, $"{Story.DebatePage}#post-p1");
+        }
+
         if (tour == Tour.Hearing)
             return (taken, audience?.Hearing is { } hearing ? $"/hearings/{hearing}" : "/hearings");
-        return (taken, tour == Tour.Staff ? TourSteps.AdvisedPage : taken.MeetingPage);
+        return (taken, tour == Tour.Staff ? TourSteps.ReviewPage : taken.MeetingPage);
     }
 
-    /// <summary>Marks a discussion as read, but for its last posts. Returns the last one that is read.</summary>
-    private async Task<PostId?> Read(Viewer reader, ThreadId thread, int leave, CancellationToken cancel)
+    /// <summary>Lets the actors go on, whatever tour they were waiting for.</summary>
+    public Task EndTour(CancellationToken cancel) => services.GetService<DemoActors>()?.EndTour(cancel) ?? Task.CompletedTask;
+
+    /// <summary>Marks a discussion as read, but for its last posts.</summary>
+    private async Task Read(Viewer reader, ThreadId thread, int leave, CancellationToken cancel)
     {
-        if ((await topics.Read(thread, reader, cancel)).View?.Posts.SkipLast(leave).LastOrDefault() is not { } last)
-            return null;
-        await grains.GetGrain<IDraftsAndMarksGrain>(reader.Member.Value).MarkRead(thread, Versions.UpTo(last.Version));
-        return last.Id;
+        if ((await topics.Read(thread, reader, cancel)).View?.Posts.SkipLast(leave).LastOrDefault() is { } last)
+            await grains.GetGrain<IDraftsAndMarksGrain>(reader.Member.Value).MarkRead(thread, Versions.UpTo(last.Version));
     }
 }

@@ -38,13 +38,17 @@ internal sealed record DemoContent(
     public ImmutableArray<IRecurringScene> Recurring() =>
         [.. Meetings.Concat<IRecurringScene>(Scripts).Concat(Hearings).Where(scene => scene.Every > 0)];
 
-    /// <summary>A bill that comes again adds steps to its history.</summary>
+    /// <summary>A bill that comes again adds steps and texts. A committee that comes again replaces the first.</summary>
     public DemoContent And(DemoContent more) => new(
-        [.. Committees, .. more.Committees],
+        [.. Committees.Where(first => more.Committees.All(again => again.Code != first.Code)), .. more.Committees],
         [
             .. from bill in Bills.Concat(more.Bills)
                group bill by bill.Bill into same
-               select same.First() with { History = [.. same.SelectMany(one => one.History)] },
+               select same.First() with
+               {
+                   History = [.. same.SelectMany(one => one.History)],
+                   Texts = [.. same.SelectMany(one => one.Texts)],
+               },
         ],
         [.. Scripts, .. more.Scripts], [.. Threads, .. more.Threads],
         [.. Meetings, .. more.Meetings], [.. Letters, .. more.Letters], [.. Hearings, .. more.Hearings], [.. Replies, .. more.Replies],

@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Settings;
 using CalCities.Collab.SignIn;
@@ -15,8 +16,8 @@ internal static class PersonaSignIn
         [FromForm] string? persona, [FromForm] string? tour, [FromForm] string? returnUrl)
     {
         if (!demonstration.IsOn || Personas.Find(persona) is not { } found)
-            return Results.Text("This hub has no such persona. Go back and choose one from the list.",
-                statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult("This hub has no such persona. Go back and choose one from the list.",
+                StatusCodes.Status404NotFound);
         var credential = await grains.GetGrain<IAccessGrain>(found.Slug).Begin(Device.Of(http.Request), "persona");
         await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
         var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), credential), found.DisplayName);
@@ -27,6 +28,10 @@ internal static class PersonaSignIn
             {
                 (var taken, returnUrl) = await arrival.Begin(guided, http.RequestAborted);
                 user.Identities.Single().AddClaim(taken.ToClaim());
+            }
+            else
+            {
+                await arrival.EndTour(http.RequestAborted);
             }
         }
 

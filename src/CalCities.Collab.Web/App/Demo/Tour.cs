@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Demo;
@@ -21,19 +22,29 @@ public sealed record Tour(string Id, string Persona)
 
 /// <summary>A tour that someone is on. Only what happened since it began counts, so it can be taken again.</summary>
 /// <param name="Meeting">The live meeting at that time; null without actors.</param>
-public sealed record TourTaken(Tour Tour, DateTimeOffset Since, MeetingId? Meeting)
+/// <param name="Hearing">The story's hearing at that time; null without actors.</param>
+public sealed record TourTaken(Tour Tour, DateTimeOffset Since, MeetingId? Meeting, HearingId? Hearing)
 {
     private const string ClaimType = "tour";
 
     public string MeetingPage => Meeting is { } live ? $"/meetings/{live}" : "/meetings";
 
-    public static TourTaken? Of(ClaimsPrincipal user) =>
-        user.FindFirstValue(ClaimType)?.Split(' ') is [var id, var ticks, var meeting] && Tour.Find(id) is { } tour
-            ? new(tour, new(long.Parse(ticks, CultureInfo.InvariantCulture), TimeSpan.Zero), meeting == "" ? null : new MeetingId(meeting))
-            : null;
+    public static TourTaken? Of(ClaimsPrincipal user)
+    {
+        if (user.FindFirstValue(ClaimType)?.Split(' ') is not [var id, var ticks, var meeting, var hearing]
+            || Tour.Find(id) is not { } tour)
+            return null;
+        var since = new DateTimeOffset(long.Parse(ticks, CultureInfo.InvariantCulture), TimeSpan.Zero);
+        return new(tour, since, meeting == "" ? null : new MeetingId(meeting), hearing == "" ? null : new HearingId(hearing));
+    }
 
-    public Claim ToClaim() => new(ClaimType, FormattableString.Invariant($"{Tour.Id} {Since.UtcTicks} {Meeting}"));
+    public Claim ToClaim() => new(ClaimType, FormattableString.Invariant($"{Tour.Id} {Since.UtcTicks} {Meeting} {Hearing}"));
 }
 
-/// <summary>What to do on which page, and the words of the link to it. It is done when the log says so.</summary>
-public sealed record TourStep(bool IsDone, string Page, string Words, string Link = "Go there");
+/// <summary>What the guide says now, and its link unless the step is on this page.</summary>
+/// <param name="Lead">Where the visitor is in the tour: "Step 2 of 4".</param>
+public sealed record TourStep(string Lead, string Words, (string Page, string Name)? Link)
+{
+    /// <summary>The tour can't go on, so the guide offers to begin it again.</summary>
+    public bool StartsOver { get; init; }
+}

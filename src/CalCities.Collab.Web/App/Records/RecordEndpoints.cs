@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Sessions;
@@ -69,7 +70,7 @@ public static class RecordEndpoints
     {
         var (services, cancel) = (http.RequestServices, http.RequestAborted);
         if (RecordLimits.Read(form["from"], form["to"], form["subject"]) is not { } limits)
-            return Refused(RecordRefusals.BadLimits, StatusCodes.Status400BadRequest);
+            return BadLimits(http.Request, form);
         // The lists tell in which meetings a vote is open whose ballots are hidden: they must know the log as far as it is read.
         var head = await services.GetRequiredService<RecordQueries>().Head(cancel);
         string[] indexes = [MeetingQueries.Index, RecordQueries.Index, GroupQueries.Index];
@@ -82,6 +83,17 @@ public static class RecordEndpoints
             return await Send(http, limits.InWords() is null ? name : $"{name}-limited", $"Downloaded the {noted}. {limits.InWords()}",
                 zip => services.GetRequiredService<RecordExport>().Write(zip, whose, reader, limits, head, cancel));
         });
+    }
+
+    /// <summary>A browser gets its form again, as it was filled in. RecordLimitFields says what is wrong.</summary>
+    private static IResult BadLimits(HttpRequest request, IFormCollection form)
+    {
+        if (!WaitingPage.WantsPage(request))
+            return Refused(RecordRefusals.BadLimits, StatusCodes.Status400BadRequest);
+        var typed = from name in (string[])["from", "to", "subject"]
+                    select KeyValuePair.Create(name, (string?)string.Concat($"{form[name]}".Take(RecordLimits.MaxSubjectLength + 1)));
+        var page = request.Path.ToUriComponent().TrimEnd('/')[..^"/download".Length];
+        return Results.LocalRedirect(page + QueryString.Create(typed));
     }
 
     private static async Task<IResult> DownloadYear(HttpContext http, SemaphoreSlim slots, IFormCollection form, YearReader years)
@@ -129,11 +141,11 @@ public static class RecordEndpoints
         return Results.Empty;
     }
 
-    private static IResult Busy(HttpContext http)
+    private static RefusalResult Busy(HttpContext http)
     {
         http.Response.Headers.RetryAfter = "60";
         return Refused(RecordRefusals.Busy, StatusCodes.Status503ServiceUnavailable);
     }
 
-    private static IResult Refused(Refusal refusal, int status) => Results.Text(refusal.Sentence, statusCode: status);
+    private static RefusalResult Refused(Refusal refusal, int status) => new(refusal.Sentence, status);
 }

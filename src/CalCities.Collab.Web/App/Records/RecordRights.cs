@@ -9,7 +9,7 @@ public static class RecordRefusals
 {
     public static readonly Refusal NotYourCity = new("NotYourCity", "A city's record is for that city's own clerk and the league's clerk.");
     public static readonly Refusal BadLimits = new("BadLimits",
-        "Go back, and enter the earlier date first and a subject of a few words, or leave them empty.");
+        "Enter the earlier date first and a subject of a few words, or leave them empty.");
     public static readonly Refusal OnlyLeagueClerk = new("OnlyLeagueClerk", "Only the league's clerk can download the year.");
     public static readonly Refusal NoSuchYear = new("NoSuchYear", "Go back, and choose one of the years on the page.");
     public static readonly Refusal Busy = new("Busy", "The hub is busy at the moment. Try again in a minute.");

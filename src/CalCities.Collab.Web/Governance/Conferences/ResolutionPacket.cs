@@ -1,4 +1,5 @@
 using CalCities.Collab.Bills;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Redlines;
@@ -23,7 +24,7 @@ internal static class ResolutionPacket
             async (HttpContext http, LiveTopics topics, PaperPress press, string id) =>
             {
                 if (await topics.Conference(id, viewer: null, http.RequestAborted) is not { } conference)
-                    return Results.Text(ConferenceRefusals.NoSuchConference.Sentence, statusCode: StatusCodes.Status404NotFound);
+                    return new RefusalResult(ConferenceRefusals.NoSuchConference.Sentence, StatusCodes.Status404NotFound);
                 return Results.File(Files.Get(conference, ending, _ => make(Of(conference), press)), type, $"resolutions-packet.{ending}");
             }).AllowAnonymous();
     }

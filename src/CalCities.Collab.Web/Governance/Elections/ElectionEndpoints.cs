@@ -1,4 +1,5 @@
 using System.Text;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Sessions;
@@ -34,7 +35,7 @@ internal static class ElectionEndpoints
         var election = await Read(http, topics, id);
         if (election is not { Plan.Question: null } || election.Rounds.ElementAtOrDefault(round - 1) is not { Piles.IsEmpty: false } closed
             || closed.Races.FirstOrDefault(one => one.Office == office) is not { } race)
-            return Results.Text("There are no such ballots, or voting hasn’t closed.", statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult("There are no such ballots, or voting hasn’t closed.", StatusCodes.Status404NotFound);
         var file = FileOf(election, closed, race);
         var text = (file with { Title = demo.Labeled(file.Title) }).Write();
         return Results.File(Encoding.UTF8.GetBytes(text), "text/plain; charset=utf-8", "ballots.blt");
@@ -46,7 +47,7 @@ internal static class ElectionEndpoints
         if (await Read(http, topics, id) is not { Plan: { } plan, Current: { } current } || current.Number != round
             || SecretRules.ValidateCounting(plan, current) is not null
             || await http.Viewer() is not { } viewer || !ElectionRights.MayHoldKey(viewer.Member, viewer.Profile, plan))
-            return Results.Text("Only inspectors get the ballots, when it is time to count.", statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult("Only inspectors get the ballots, when it is time to count.", StatusCodes.Status404NotFound);
         return Results.Json(await SecretBallots.Read(files, current.Secret!.Files, http.RequestAborted));
     }
 
@@ -65,8 +66,8 @@ internal static class ElectionEndpoints
             ? Results.File(Encoding.UTF8.GetBytes(string.Join('\n', names) + "\n"), "text/plain; charset=utf-8", "who-voted.txt")
             : NotCounted();
 
-    private static IResult NotCounted() =>
-        Results.Text("There is no such secret round, or it isn’t counted yet.", statusCode: StatusCodes.Status404NotFound);
+    private static RefusalResult NotCounted() =>
+        new("There is no such secret round, or it isn’t counted yet.", StatusCodes.Status404NotFound);
 
     private static async Task<Election?> Read(HttpContext http, LiveTopics topics, string id) =>
         (await topics.Read(new ElectionId(id), await http.Viewer(), http.RequestAborted)).View;

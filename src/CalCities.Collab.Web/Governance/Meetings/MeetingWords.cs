@@ -50,7 +50,8 @@ internal static class MeetingWords
         var last = postings[^1];
         var posted = PostedAgenda.Noticing(postings, starts).FirstOrDefault() ?? last;
         var start = beganEarly is null ? "start" : "posted start";
-        var hours = string.Create(CultureInfo.InvariantCulture, $"{posted.HoursBefore:N0} hours before the {start} ({needed:N0} needed)");
+        var hours = string.Create(CultureInfo.InvariantCulture,
+            $"{Plural.Of(posted.HoursBefore, "hour")} before the {start} ({needed:N0} needed)");
         var revised = posted == last ? "" : $", revised {California.DateAndTime(last.At)}";
         var early = beganEarly is { } began ? $", but the meeting began early, on {California.DateAndTime(began)}" : "";
         return $"posted {California.DateAndTime(posted.At)}, {hours}{revised}{early}";

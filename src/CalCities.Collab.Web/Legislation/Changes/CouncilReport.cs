@@ -37,7 +37,7 @@ internal static class CouncilReport
             return (whole, null);
         if (entries.IsEmpty)
             return (null, NoneMatch);
-        var name = FormattableString.Invariant($"{whole.Head!.Name} ({entries.Length:N0} of {whole.Entries.Length:N0} bills)");
+        var name = FormattableString.Invariant($"{whole.Head!.Name} ({entries.Length:N0} of {Plural.Of(whole.Entries.Length, "bill")})");
         return (whole with { Head = whole.Head with { Name = name }, Entries = entries }, null);
     }
 

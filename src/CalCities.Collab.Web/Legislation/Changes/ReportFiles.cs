@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Sessions;
 
@@ -22,9 +23,9 @@ internal static class ReportFiles
                 var viewer = await http.Viewer();
                 var (list, problem) = await CouncilReport.BillsOf(asked, viewer, http);
                 if (list is null || viewer is null)
-                    return Results.Text(problem, statusCode: StatusCodes.Status404NotFound);
+                    return new RefusalResult(problem, StatusCodes.Status404NotFound);
                 if (asked.Wrong is { } wrong)
-                    return Results.Text(wrong, statusCode: StatusCodes.Status400BadRequest);
+                    return new RefusalResult(wrong, StatusCodes.Status400BadRequest);
                 var bytes = write((await CouncilReport.Of(list, asked, viewer, today, http)).Fitted(press.Fonts), press);
                 var name = $"bill-report-{ReportRequest.Iso(asked.From)}-to-{ReportRequest.Iso(asked.To)}";
                 return Results.File(bytes, type, $"{name}{(asked.HasNotes ? "-with-notes" : "")}{ending}");

@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Sessions;
@@ -13,7 +14,7 @@ internal static class LegislatorHosting
     {
         var (legislature, cancel) = (await topics.Legislature(http.RequestAborted), http.RequestAborted);
         if (await http.Viewer() is null || legislature.Find(new(id)) is not { } person)
-            return Results.Text(LegislatorRefusals.NoSuchLegislator.Sentence, statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult(LegislatorRefusals.NoSuchLegislator.Sentence, StatusCodes.Status404NotFound);
         var term = person.TermIn(session);
         var record = (await records.Of(term.Years, legislature, cancel)).GetValueOrDefault(person.Id, VotingRecord.None);
         var pdf = press.Print(VisitSheet.Of(legislature, person, term.Years, record, await cities.All(cancel)));

@@ -53,6 +53,20 @@ internal static class GroupWords
         _ => "Member",
     };
 
+    /// <summary>A role as a group of this kind calls it: a committee has a chair, and a caucus a president.</summary>
+    public static string Of(Role role, GroupKind kind) => (role, kind) switch
+    {
+        (_, not (GroupKind.Board or GroupKind.GeneralAssembly or GroupKind.Division or GroupKind.Department or GroupKind.Caucus)) =>
+            Of(role),
+        (Role.Chair, _) => "President",
+        (Role.ViceChair, _) => "Vice president",
+        _ => Of(role),
+    };
+
+    /// <summary>The same for one member. A title that she was elected to stands for the role that it brought.</summary>
+    public static string OfficeOf(MemberId member, Role role, GroupKind kind, IEnumerable<ElectedOfficer> officers) =>
+        officers.FirstOrDefault(one => (one.Member, one.Role) == (member, role))?.Title ?? Of(role, kind);
+
     /// <summary>"61 cities" for a group that lists them, otherwise "42 members".</summary>
     public static string SizeOf(GroupRow group) => group switch
     {
@@ -85,6 +99,7 @@ internal static class GroupWords
         : appointer == Appointer.NotRecorded ? "Not recorded"
         : appointer == Appointer.ACaucus ? "A caucus"
         : appointer == Appointer.PresidentOrCaucus ? "The President or a caucus"
+        : appointer.IsCity ? CityList.All.FirstOrDefault(city => Appointer.Of(city.City) == appointer)?.Name ?? "Their city"
         : groups.TryGetValue(appointer.Value, out var group) ? group.Name
         : appointer.Value;
 }

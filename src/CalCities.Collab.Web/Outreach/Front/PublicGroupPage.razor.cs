@@ -151,12 +151,7 @@ public sealed partial class PublicGroupPage
         ];
     }
 
-    private string OfficeOf(Role role) => (known.Kind, role) switch
-    {
-        (GroupKind.PolicyCommittee or GroupKind.Exchange, _) => GroupWords.Of(role),
-        (_, Role.Chair) => "President",
-        _ => "Vice president",
-    };
+    private string OfficeOf(RosterRow leader) => GroupWords.OfficeOf(leader.Member, leader.Role, known.Kind, known.Officers);
 
     private async Task Join()
     {

@@ -1,4 +1,5 @@
 using System.Text;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Sessions;
 
@@ -27,7 +28,7 @@ internal static class LedgerEndpoints
         void MapPublic(string name, Func<LedgerView, string> text) => app.MapGet($"/ledger/{name}",
             async (LedgerReader reader, CancellationToken cancel) => await reader.Public(cancel) is { Head: not null } ledger
                 ? Results.Text(text(ledger), PlainText)
-                : Results.Text("The ledger has no entry yet. Try again in a minute.", statusCode: StatusCodes.Status503ServiceUnavailable));
+                : new RefusalResult("The ledger has no entry yet. Try again in a minute.", StatusCodes.Status503ServiceUnavailable));
     }
 
     private static async Task<IResult> Consistency(LedgerReader reader, string? from, string? to, CancellationToken cancel)
@@ -51,9 +52,9 @@ internal static class LedgerEndpoints
         var viewer = await http.Viewer();
         var ledger = await reader.For(viewer, http.RequestAborted);
         if (!int.TryParse(id, provider: null, out var number) || ledger.Find(number) is not { } row)
-            return Results.Text("There is no such entry. All entries are at /ledger.", statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult("There is no such entry. All entries are at /ledger.", StatusCodes.Status404NotFound);
         if (!await reader.MayRead(viewer, row, http.RequestAborted))
-            return Results.Text(LedgerWords.OnlyForItsCaucus, statusCode: StatusCodes.Status403Forbidden);
+            return new RefusalResult(LedgerWords.OnlyForItsCaucus, StatusCodes.Status403Forbidden);
         var receipt = ledger.ReceiptOf(row, await reader.Entry(row, http.RequestAborted));
         return Results.File(Encoding.UTF8.GetBytes(receipt.Write()), PlainText, FormattableString.Invariant($"entry-{number}.tlog-proof"));
     }

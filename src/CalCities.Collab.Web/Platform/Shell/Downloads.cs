@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
 
@@ -27,9 +28,9 @@ internal static class Downloads
         var findings = await FindingsByHash.GetOrMake((file.Hash, format), () => Examine(file, format), http.RequestAborted);
         if (findings!.Covered is { } covered && !mayReplace)
         {
-            return Results.Text(
+            return new RefusalResult(
                 $"This file can’t be downloaded. Ask whoever uploaded it for a new copy, and pass this on: {covered.Sentence}",
-                "text/plain; charset=utf-8", statusCode: StatusCodes.Status409Conflict);
+                StatusCodes.Status409Conflict);
         }
 
         if (!findings.HasPlace)

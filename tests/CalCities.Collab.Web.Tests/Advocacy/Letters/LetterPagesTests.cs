@@ -79,7 +79,7 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
 
         await SignIn(ojai);
         var counted = Render<SentLetters>(p => p.Add(c => c.Bill, Bill));
-        await Shows(counted, ".sum", "1 of 1 member cities have sent a letter.");
+        await Shows(counted, ".sum", "1 of 1 member city has sent a letter.");
         await Shows(counted, ".shares td", "1 of 1");
         Assert.Empty(Open("davis").FindAll("#write, form"));
     }

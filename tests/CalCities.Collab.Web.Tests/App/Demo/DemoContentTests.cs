@@ -148,7 +148,9 @@ public sealed class DemoContentTests
     [Fact]
     public void A_bill_is_in_one_hearing_of_the_committee_that_has_it_or_of_the_house_where_it_waits_for_one()
     {
-        var heard = Content.Hearings.SelectMany(hearing => hearing.Bills, (hearing, bill) => (Hearing: hearing.Id, Bill: bill)).ToList();
+        // The story's second hearing is listed only when its first has passed the bill.
+        var later = Content.Hearings.Where(hearing => hearing.IsLive && hearing.Bills.Contains(Story.Bill)).Skip(1);
+        var heard = Content.Hearings.Except(later).SelectMany(one => one.Bills, (one, bill) => (Hearing: one.Id, Bill: bill)).ToList();
 
         Assert.Distinct(heard.Select(one => one.Bill));
         Assert.Empty(

@@ -5,6 +5,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -42,6 +43,8 @@ public sealed class WholeDemonstrationTests : IDisposable
             {
                 await AColleagueAnswersOnce();
                 await TheDebatesMotionBecomesThePosition();
+                await ASecondTourHasItsOwnHearing();
+                await AChairsVoteWaitsOnlyForHer();
                 await AVoteDoesNotWaitForever();
                 await EverythingComesToAnEnd();
             }
@@ -124,12 +127,13 @@ public sealed class WholeDemonstrationTests : IDisposable
     {
         await actors.Prepare(Tour.Story, Cancel);
         var (meeting, proposed) = (audience.Meeting!.Value, (await stage.Read(Debate, Cancel)).View!.Proposals[0].Words);
+        clock.Later += TimeSpan.FromMinutes(8);
         await Pass(seconds: 30);
         Assert.Equal((proposed, null), ((await Session()).Top?.Words, (await Session()).Vote));
         Assert.All((await Session()).Results, done => Assert.False(done.Vote.HasAnswered(Visitor)));
 
         page = $"/meetings/{meeting}";
-        await Pass(seconds: 50);
+        await Pass(seconds: 100);
         var waiting = await Session();
         Assert.Equal([Visitor], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
         await Send(meeting, new MeetingCommand.Cast(waiting.Vote!.Vote, Visitor, Choice.No, waiting.Vote.Wording));
@@ -139,6 +143,29 @@ public sealed class WholeDemonstrationTests : IDisposable
         page = Story.BillPage;
         await Pass(seconds: 6);
         Assert.Equal(proposed, (await stage.Read(PositionId.Of(Story.Bill), Cancel)).View!.InForce?.Words);
+    }
+
+    private async Task ASecondTourHasItsOwnHearing()
+    {
+        var first = audience.StoryHearing!.Value;
+        page = $"/hearings/{first}";
+        await Pass(seconds: 30);
+        await actors.Prepare(Tour.Story, Cancel);
+
+        Assert.True((await stage.Read(first, Cancel)).View!.Find(Story.Bill)!.IsDone);
+        Assert.Equal(Story.Bill, (await stage.Read(audience.StoryHearing!.Value, Cancel)).View!.UpNow?.Bill);
+    }
+
+    private async Task AChairsVoteWaitsOnlyForHer()
+    {
+        await actors.Prepare(Tour.Chair, Cancel);
+        var (meeting, chair) = (audience.Meeting!.Value, new MemberId(Tour.Chair.Persona));
+        page = $"/meetings/{meeting}";
+        await Send(meeting, new MeetingCommand.OpenVote((await Session()).Top!.Motion, VoteMethod.RollCall), chair);
+        await Pass(seconds: 15);
+
+        var waiting = await Session();
+        Assert.Equal([chair], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
     }
 
     private async Task AVoteDoesNotWaitForever()
@@ -181,9 +208,10 @@ public sealed class WholeDemonstrationTests : IDisposable
         await Get<DemoPlayer>().CatchUp(Cancel);
     }
 
-    private async Task Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
-        Assert.IsType<Outcome.Recorded>(
-            await Get<ICommandDispatcher>().Execute(Caller.InProcess(Visitor), to, new(Guid.NewGuid().ToString("N")), command, Cancel));
+    private async Task Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command, MemberId? by = null)
+        where TCommand : class, ICommand =>
+        Assert.IsType<Outcome.Recorded>(await Get<ICommandDispatcher>()
+            .Execute(Caller.InProcess(by ?? Visitor), to, new(Guid.NewGuid().ToString("N")), command, Cancel));
 
     private T Get<T>() where T : notnull => services.GetRequiredService<T>();
 

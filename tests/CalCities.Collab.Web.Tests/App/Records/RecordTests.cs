@@ -167,7 +167,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         {
             await hub.Join("record-late", "Mayor", "Colusa", Duty.None);
             using var answer = await browser.Submit("/me/record", "/me/record/download");
-            Assert.Equal((HttpStatusCode.ServiceUnavailable, RecordRefusals.Busy.Sentence), (answer.StatusCode, await answer.Text()));
+            Assert.Equal((HttpStatusCode.ServiceUnavailable, RecordRefusals.Busy.Sentence), (answer.StatusCode, await answer.Reason()));
         }
         finally
         {
@@ -225,7 +225,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains("You don’t have access to this record", shown, StringComparison.Ordinal);
         Assert.DoesNotContain("Download the record", shown, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, download.StatusCode);
-        Assert.Equal(RecordRefusals.NotYourCity.Sentence, await download.Text());
+        Assert.Equal(RecordRefusals.NotYourCity.Sentence, await download.Reason());
     }
 
     [Theory]

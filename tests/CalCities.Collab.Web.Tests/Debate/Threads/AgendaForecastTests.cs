@@ -57,4 +57,15 @@ public sealed class AgendaForecastTests
 
         Assert.Equal(headline, string.Join(' ', OutcomeSteps.Headline([.. outcome]).Select(step => step.Heading)));
     }
+
+    [Fact]
+    public void A_recommendation_that_is_adopted_again_is_listed_once()
+    {
+        var first = new OutcomeStep("Recommended", "Support", "first", "", []) { At = TestClock.Now, Body = new("eq"), IsAdopted = true };
+
+        var shown = OutcomeSteps.WithoutRepeats([first, first with { Source = "second" }, first with { Words = "Oppose" }]);
+
+        Assert.Equal([$"second: This repeats its vote of {California.Date(TestClock.Now)}.", "first: "],
+            shown.Select(step => $"{step.Source}: {string.Concat(step.Notes)}"));
+    }
 }

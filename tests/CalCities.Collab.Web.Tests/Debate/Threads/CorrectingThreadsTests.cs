@@ -155,7 +155,9 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         }
 
         using var backward = await browser.Submit("/me/record", "/me/record/download", ("from", "2026-02-01"), ("to", "2026-01-01"));
-        Assert.Equal(RecordRefusals.BadLimits.Sentence, await backward.Text());
+        var again = await browser.Read(backward.Headers.Location!.OriginalString);
+        Assert.EndsWith(RecordRefusals.BadLimits.Sentence, again.QuerySelector("form .refusal")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(["2026-02-01", "2026-01-01"], again.QuerySelectorAll("[type=date]").Select(day => day.GetAttribute("value")));
     }
 
     private static async Task<string> Text(HttpClient browser, string address) => (await browser.Read(address)).Body!.TextContent;

@@ -72,7 +72,7 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
         using HttpResponseMessage refused = await readers.Open(address), own = await authors.Open(address);
 
         Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.OK), (refused.StatusCode, own.StatusCode));
-        Assert.EndsWith(Papers.PdfRefusals.Covered(1).Sentence, await refused.Text(), StringComparison.Ordinal);
+        Assert.EndsWith(Papers.PdfRefusals.Covered(1).Sentence, await refused.Reason(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed partial class RoomTests
     {
         var open = Do(VoteOpen(TallyPolicy.AfterClose), Ana, new Cast(1, Ana.Member, Choice.Yes, 1));
 
-        Assert.Equal("1 of 3 have answered", Words(CardOf(open, Chair).Find(".numbers")));
+        Assert.Equal("1 of 3 has answered", Words(CardOf(open, Chair).Find(".numbers")));
         Assert.Empty(CardOf(open, Ben).FindAll(".numbers, .shares"));
     }
 

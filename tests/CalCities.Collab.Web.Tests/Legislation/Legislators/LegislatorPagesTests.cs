@@ -69,7 +69,7 @@ public sealed class LegislatorPagesTests
         Assert.Equal([CountRefusals.OnlyStaff.Sentence], (await president.Read($"/bills/{Bill}/count")).Says("main .card"));
         await ExportIsForStaffAlone(host, counter, staff, [mayor, clerk, president]);
         Assert.DoesNotContain("rowing", (await clerk.Read("/legislators/1")).Body!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(["0 of 1 cities acted"], (await president.Read($"/alerts/{Bill}/coverage")).Says("main h2 span"));
+        Assert.Equal(["0 of 1 city acted"], (await president.Read($"/alerts/{Bill}/coverage")).Says("main h2 span"));
         Assert.Equal([AlertRefusals.OnlyDivisionOfficers.Sentence], (await mayor.Read($"/alerts/{Bill}/coverage")).Says("main .card"));
         Assert.Equal(HttpStatusCode.NotFound, await mayor.StatusOf("/legislators/9"));
     }

@@ -68,13 +68,13 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
     {
         await SignIn(staff);
         var page = Open();
-        GoTo("do=advise");
+        GoTo("do=advise&under=policy");
         await page.WaitForElementAsync("#say-kind", Patience);
-        await Type(page, "#say-kind", "UnderPolicy");
         await Type(page, "#say-position", "Oppose");
         await Type(page, "#say-note", "Summary of Existing Policy, p. 12");
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
+        await Shows(page, "section[hidden] + .done", "The position is taken.");
         var head = Head();
         await Shows(head, ".chip, .warns", "▼ Oppose");
         Assert.Contains("Summary of Existing Policy, p. 12", head.Markup, StringComparison.Ordinal);

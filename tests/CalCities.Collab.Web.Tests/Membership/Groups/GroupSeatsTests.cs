@@ -44,7 +44,7 @@ public sealed class GroupSeatsTests(OneHub shared) : PagesOnAHub(shared), IClass
 
         await Shows(page, "table[aria-labelledby=roster] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Davis Mayor", "Colfax City Manager Alternate for Mayor, Davis You");
         await Shows(page, "#roster", "Roster 2 seated, 2 vacant");
-        await Shows(page, "#roster + p", "1 of 1 voting seats are held by elected officials.");
+        await Shows(page, "#roster + p", "Elected officials hold 1 of 1 voting seat.");
         await Shows(page, "header .facts :is(b, span)", "Recommends positions to the Board", "Next term 2030–31 begins Oct 10, 2030");
         GoTo("tab=people");
         await Shows(page, "#next-term", "Next term 2030–31 begins Oct 10, 2030");

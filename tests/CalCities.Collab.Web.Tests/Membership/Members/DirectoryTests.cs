@@ -82,7 +82,7 @@ public sealed class DirectoryTests(OneHub shared) : PagesOnAHub(shared), IClassF
 
         await Shows(page, "h1", "Mayor, Davis");
         await Shows(page, ".told > div", "Office Mayor", "City Davis", "Sits on The city council", "Contact Not shown");
-        await Shows(page, "[aria-labelledby=seats] li", "Environmental Quality Appointed by: Sacramento Valley Member", "Sacramento Valley Chair");
+        await Shows(page, "[aria-labelledby=seats] li", "Environmental Quality Appointed by: Sacramento Valley Member", "Sacramento Valley President");
         Assert.Equal(["/cities/davis", "/groups/eq", "/groups/sacramento-valley"], page.FindAll("section a").Select(link => link.GetAttribute("href")!), StringComparer.Ordinal);
 
         await Do(valley, new GroupCommand.VacateSeat(mayor));

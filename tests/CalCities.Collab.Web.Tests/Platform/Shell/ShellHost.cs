@@ -1,4 +1,5 @@
 using System.Net;
+using AngleSharp.Html.Parser;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Demo;
@@ -127,6 +128,13 @@ public static class Forms
 
     public static Task<HttpResponseMessage> Open(this HttpClient browser, string page) =>
         browser.GetAsync(new Uri(page, UriKind.Relative), Xunit.TestContext.Current.CancellationToken);
+
+    /// <summary>The sentence on the page with which an endpoint refuses a browser.</summary>
+    public static async Task<string?> Reason(this HttpResponseMessage response)
+    {
+        using var page = await new HtmlParser().ParseDocumentAsync(await response.Text());
+        return page.QuerySelector("main:has(a) p")?.TextContent;
+    }
 
     public static Task<string> Text(this HttpResponseMessage response) => response.Content.ReadAsStringAsync(Xunit.TestContext.Current.CancellationToken);
 }

@@ -30,7 +30,6 @@ internal sealed class DemoActors(
     private readonly SemaphoreSlim turn = new(1);
     private DemoContent? today;
     private DateTimeOffset lastLook, nextOtherThread;
-    private bool hasSeenBill;
     private int otherThreads;
 
     protected override Task RunOnce(CancellationToken cancel) => Act(cancel);
@@ -58,7 +57,15 @@ internal sealed class DemoActors(
         lastLook = lastSeen[new(tour.Persona)] = moment.Now;
         audience.Pause(false);
         await Hear(Content(moment), moment, cancel);
+        if (tour == Tour.Story)
+            await BeginStoryHearing(Content(moment), moment, cancel);
         await meeting.Prepare(tour, Content(moment), moment, cancel);
+    }, cancel);
+
+    internal Task EndTour(CancellationToken cancel) => InTurn(_ =>
+    {
+        meeting.StopWaiting();
+        return Task.CompletedTask;
     }, cancel);
 
     public override void Dispose()
@@ -98,19 +105,17 @@ internal sealed class DemoActors(
         return today with { Now = moment.Now };
     }
 
-    /// <summary>After the committee's vote on the story's bill, staff take its position once a visitor has seen the bill's page.</summary>
+    /// <summary>After the committee's vote on the story's bill, staff take its position when a visitor opens the bill's page.</summary>
     private async Task TakePosition(DemoMoment moment, CancellationToken cancel)
     {
         var id = PositionId.Of(Story.Bill);
-        if (!moment.IsOpen(Story.BillPage) || moment.IsVisitor(Cast.Staff) || stage.IsResting(id.Stream, moment))
+        if (!moment.IsOpen(Story.BillPage) || stage.IsResting(id.Stream, moment))
             return;
         var (view, version, _) = await stage.Read(id, cancel);
-        if (Story.Vote(view) is not { Standing: ResolutionStatus.Adopted } vote || view!.InForce?.At >= vote.At)
+        if (Story.Vote(view) is not { Standing: ResolutionStatus.Adopted } vote || view!.InForce?.Words == vote.Words)
             return;
         var take = new PositionCommand.TakeUnderPolicy(vote.Words, "Neighbors should be heard in public before a landfill is permitted");
-        var cue = hasSeenBill ? DemoCue.Of(Cast.Staff, take, rest: 60) : new([], Rest: 3);
-        hasSeenBill = !hasSeenBill;
-        await stage.Play(cue, id.Stream, version, Story.BillPage, moment, cancel);
+        await stage.Play(DemoCue.Of(Cast.Staff, take, rest: 3), id.Stream, version, Story.BillPage, moment, cancel);
     }
 
     private async Task Discuss(DemoContent content, DemoMoment moment, CancellationToken cancel)
@@ -161,9 +166,13 @@ internal sealed class DemoActors(
     /// <summary>Goes on with the first of today's hearings that isn't over, and with the story's while its page is open.</summary>
     private async Task Hear(DemoContent content, DemoMoment moment, CancellationToken cancel)
     {
-        var live = content.Hearings.Where(one => one.IsLive).ToLookup(one => one.Committee == Story.Committee);
-        foreach (var hearing in live[true].Where(one => !stage.IsResting(one.Stream, moment)))
-            await GoOn(hearing, content, moment, isDue: moment.IsOpen($"/hearings/{hearing.Id}"), cancel);
+        var live = content.Hearings.Where(one => one.IsLive).ToLookup(IsOfStory);
+        foreach (var (place, hearing) in live[true].Index().Where(one => !stage.IsResting(one.Item.Stream, moment)))
+        {
+            if (place == 0 || (await stage.Read(hearing.Id, cancel)).View is not null)
+                await GoOn(hearing, content, moment, isDue: moment.IsOpen($"/hearings/{hearing.Id}"), cancel);
+        }
+
         foreach (var hearing in live[false])
         {
             audience.Hearing = hearing.Id;
@@ -171,6 +180,20 @@ internal sealed class DemoActors(
                 return;
         }
     }
+
+    /// <summary>Each tour takes the bill to its next committee. After the last one, a tour ends at that result.</summary>
+    private async Task BeginStoryHearing(DemoContent content, DemoMoment moment, CancellationToken cancel)
+    {
+        foreach (var hearing in content.Hearings.Where(one => one.IsLive && IsOfStory(one)))
+        {
+            audience.StoryHearing = hearing.Id;
+            await GoOn(hearing, content, moment, isDue: false, cancel);
+            if ((await stage.Read(hearing.Id, cancel)).View?.Find(Story.Bill) is not { IsDone: true })
+                return;
+        }
+    }
+
+    private static bool IsOfStory(DemoHearing hearing) => hearing.Bills.Contains(Story.Bill);
 
     /// <summary>False if nothing was to be done.</summary>
     private async Task<bool> GoOn(DemoHearing hearing, DemoContent content, DemoMoment moment, bool isDue, CancellationToken cancel)

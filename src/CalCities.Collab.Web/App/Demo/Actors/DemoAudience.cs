@@ -22,6 +22,9 @@ internal sealed class DemoAudience
 
     public Hearings.HearingId? Hearing { get; set; }
 
+    /// <summary>Where the latest tour of the story ends.</summary>
+    public Hearings.HearingId? StoryHearing { get; set; }
+
     /// <summary>When somebody last had the first page open. Nobody is signed in there.</summary>
     public DateTimeOffset FrontSeen { get; set; }
 

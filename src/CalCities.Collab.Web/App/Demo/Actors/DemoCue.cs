@@ -21,7 +21,7 @@ internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor
     /// <summary>The bill to call next, whatever the agenda's order.</summary>
     public BillNumbers.BillId? Wanted { get; init; }
 
-    /// <summary>The tour that began a short while ago. Its visitor may still be on her way to the meeting.</summary>
+    /// <summary>The tour that the meeting waits for. Its visitor may be on another page.</summary>
     public Tour? Expected { get; init; }
 
     public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);

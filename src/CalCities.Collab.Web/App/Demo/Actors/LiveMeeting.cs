@@ -9,13 +9,19 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
     /// <summary>About four hours of watching.</summary>
     private const int MaxMeetingsADay = 40;
 
+    /// <summary>Of 42 members. The quorum is 32, and a visitor's personas come and go.</summary>
+    private const int ActorsPresent = 35;
+
     /// <summary>More cues than it takes to end one meeting and reach a vote in the next.</summary>
     private const int MaxHurriedCues = 16;
 
     /// <summary>Time enough to post the agenda before the meeting starts.</summary>
     private static readonly TimeSpan Notice = TimeSpan.FromSeconds(20);
 
-    private (Tour? Tour, DateTimeOffset Until) expected;
+    /// <summary>The meeting waits this long for a tour's visitor, and longer while she reads.</summary>
+    private static readonly TimeSpan OnHerWay = TimeSpan.FromMinutes(1), Reading = TimeSpan.FromMinutes(30);
+
+    private (Tour? Tour, DateTimeOffset Since) latest;
     private bool mayBeInSession = true;
 
     /// <summary>The bill of the item that is up.</summary>
@@ -24,25 +30,26 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
     public async Task GoOn(DemoContent content, DemoMoment moment, CancellationToken cancel)
     {
         if (await Current(content, cancel) is var (script, view, version) && !stage.IsResting(script.Stream, moment))
-            await Play(script, view, version, moment with { Expected = moment.Now < expected.Until ? expected.Tour : null }, cancel);
+            await Play(script, view, version, moment with { Expected = Expected(moment) }, cancel);
     }
+
+    public void StopWaiting() => latest = default;
 
     /// <summary>Hurries to where the tour begins, and checks its persona in.</summary>
     public async Task Prepare(Tour tour, DemoContent content, DemoMoment moment, CancellationToken cancel)
     {
+        StopWaiting();
         if (tour != Tour.Story && tour != Tour.Vote && tour != Tour.Chair)
             return;
         var member = new MemberId(tour.Persona);
         moment = moment with { IsHurried = true, Wanted = tour == Tour.Story ? Story.Bill : null };
-        expected = (tour, moment.Now.AddMinutes(tour == Tour.Story ? 5 : 1));
+        latest = (tour, moment.Now);
         for (var cues = 0; cues < MaxHurriedCues && await Current(content, cancel) is var (script, view, version); cues++)
         {
             if (IsReady(tour, view, member))
             {
                 // Only now, or the votes that were hurried through would list her as not voting.
-                var checkIn = DemoCue.Of(member, new MeetingCommand.CheckIn(member, member, IsRemote: false), rest: 0);
-                if (view!.Session!.Taking.All(seat => seat.Holder != member))
-                    await stage.Play(checkIn, script.Stream, version, "", moment, cancel);
+                await stage.Play(Seat(member, view!.Session!, script, moment), script.Stream, version, "", moment, cancel);
                 return;
             }
 
@@ -64,6 +71,28 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
             if (view is not null && MeetingCues.End(view) is { } cue)
                 await stage.Play(cue, row.Meeting.Stream, version, "", moment, cancel);
         }
+    }
+
+    /// <summary>A visitor who has gone back to the first page has left her tour.</summary>
+    private Tour? Expected(DemoMoment moment)
+    {
+        if (latest is not ({ } tour, var since))
+            return null;
+        var hasLeft = moment.IsOpen(DemoFront.Path) && !moment.IsVisitor(new(tour.Persona));
+        return moment.Now - since < (tour == Tour.Vote || hasLeft ? OnHerWay : Reading) ? tour : null;
+    }
+
+    /// <summary>Checks the tour's persona in. The visitor's earlier personas give way to actors, or votes would wait for them.</summary>
+    private static DemoCue Seat(MemberId member, Session session, DemoMeeting script, DemoMoment moment)
+    {
+        var present = session.Taking.Select(seat => seat.Holder).ToList();
+        var leaving = present.FindAll(seat => session.Vote is null && seat != member && seat != script.Presides && !moment.IsFree(seat));
+        var coming = Cast.Of(script.Group).Where(moment.IsFree).Except(present).Take(leaving.Count).Append(member).Except(present);
+        return new(
+        [
+            .. coming.Select(seat => (seat, (ICommand)new MeetingCommand.CheckIn(seat, seat, IsRemote: false))),
+            .. leaving.Select(seat => (seat, (ICommand)new MeetingCommand.Leave(seat))),
+        ], Rest: 0);
     }
 
     private static bool IsReady(Tour tour, MeetingView? view, MemberId member)
@@ -111,7 +140,8 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
         }
 
         var meeting = script with { Starts = moment.Now + Notice };
-        var present = Cast.Of(meeting.Group).Where(moment.IsFree).Where((_, place) => place % 8 != 7).Prepend(meeting.Presides);
+        var present = Cast.Of(meeting.Group).Where(moment.IsFree).Index().OrderBy(seat => seat.Index % 8 == 7).Take(ActorsPresent)
+            .Select(seat => seat.Item).Prepend(meeting.Presides);
         var acts = meeting.Planned(moment.Now, moment.Now).Concat(meeting.Opened(present))
             .Select((act, place) => act with { Id = new(Invariant($"begin-{place}")) });
         return await stage.Play(acts, meeting.Stream, moment, cancel);

@@ -9,18 +9,21 @@ internal static class MeetingCues
     /// <summary>A vote stays open this long for newcomers, unless a visitor has voted in it.</summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(45);
 
-    /// <summary>After this, the chair no longer waits for a visitor's ballot.</summary>
+    /// <summary>After this, the chair no longer waits for a visitor's ballot, except on the story's tour.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(90);
 
     /// <summary>Null while the actors wait.</summary>
     public static DemoCue? Next(MeetingView view, DemoMeeting script, DemoMoment moment)
     {
+        // A visitor may have left it in recess.
         if (view.State is not Meeting.Sitting(var plan, { Phase: Phase.InSession, Roll.Presiding: { } chair } session))
-            return null;
+            return moment.IsHurried ? End(view) : null;
         if (!plan.InTime)
             return End(view);
         var page = $"/meetings/{view.Meeting}";
-        var isChaired = !moment.IsHurried && (moment.Visitors.Contains(new(chair, page)) || moment.Expected == Tour.Chair);
+        // The latest tour decides, since the page of an earlier one may still be open.
+        var isChaired = !moment.IsHurried
+            && (moment.Expected is { } tour ? tour == Tour.Chair : moment.Visitors.Contains(new(chair, page)));
         var item = ItemOf(script, plan.Find(session.Item ?? 0));
         if (session.Vote is { } vote)
         {
@@ -83,8 +86,12 @@ internal static class MeetingCues
 
     private static DemoCue? Close(Session session, BallotBox vote, MemberId chair, DemoMoment moment)
     {
+        if (vote.Method != VoteMethod.RollCall)
+            return DemoCue.Of(chair, new MeetingCommand.VoidVote(vote.Vote, "The chair calls the roll instead"), rest: 1);
         var seats = session.Taking.Select(seat => seat.Holder).ToLookup(vote.HasAnswered);
         var isAwaited = seats[false].Any(seat => moment.IsVisitor(seat) || moment.Expected?.Persona == seat.Value);
+        if (moment.Expected == Tour.Story && seats[false].Contains(new(Tour.Story.Persona)))
+            return null;
         var staysOpen = isAwaited ? Longest : seats[true].Any(seat => seat != chair && moment.IsVisitor(seat)) ? TimeSpan.Zero : Shortest;
         if (!moment.IsHurried && moment.Now - vote.Opened < staysOpen)
             return null;

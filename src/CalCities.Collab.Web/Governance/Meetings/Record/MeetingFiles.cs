@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Library;
 using CalCities.Collab.Live;
@@ -27,7 +28,7 @@ public static class MeetingFiles
             async (HttpContext http, LiveTopics topics, string id) =>
             {
                 if (await Look(topics, http, id) is not { } view)
-                    return Results.Text(MeetingRefusals.NoSuchMeeting.Sentence, statusCode: StatusCodes.Status404NotFound);
+                    return new RefusalResult(MeetingRefusals.NoSuchMeeting.Sentence, StatusCodes.Status404NotFound);
                 return Results.File(await file(view, http), type, $"{name}-{view.Meeting}.{ending}");
             });
     }

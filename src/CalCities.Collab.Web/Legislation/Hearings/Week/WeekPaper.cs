@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Sessions;
@@ -25,7 +26,7 @@ internal static class WeekPaper
                 var asked = WeekRequest.Of(bills, week, day: null, California.Day(now));
                 var named = (await NamedScope.All(groups, asked.Scope)).FirstOrDefault(one => one.Scope == asked.Scope);
                 if (named is null || await http.Viewer() is not { } viewer)
-                    return Results.Text(NoSuchScope, statusCode: StatusCodes.Status404NotFound);
+                    return new RefusalResult(NoSuchScope, StatusCodes.Status404NotFound);
                 var found = await reader.Read(named.Scope, asked.Monday, viewer, http.RequestAborted);
                 var positions = await reader.Positions([.. found.Hearings, .. found.LettersDue], viewer, http.RequestAborted);
                 var bytes = write(Of(found, named.Name, positions, now), press);

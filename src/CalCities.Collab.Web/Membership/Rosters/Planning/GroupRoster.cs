@@ -80,7 +80,7 @@ internal sealed class GroupRoster(
         {
             var (allotted, filled) = (GroupDecider.AllottedTo(new(seats.Key), view.Kind, view.Allotments) ?? 0, seats.Count());
             if (filled > allotted && LinesOf(seats.Where(member => Before(member) != after[member])).LastOrDefault() is > 0 and var line)
-                findings.Problem(line, "appointer", $"{known.NameOf(seats.Key)} fills {allotted} seats of {view.Name}, "
+                findings.Problem(line, "appointer", $"{known.NameOf(seats.Key)} fills {Plural.Of(allotted, "seat")} of {view.Name}, "
                     + $"and with this line {filled}. Vacate one, or take this one out.");
         }
     }

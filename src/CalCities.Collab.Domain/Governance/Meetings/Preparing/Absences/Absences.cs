@@ -18,6 +18,9 @@ public sealed record Absences(ImmutableArray<MemberId> Excused, ImmutableArray<M
 
     public DateTimeOffset? RemindedOfStancesAt { get; init; }
 
+    /// <summary>When bills were last put on the agenda with their discussions.</summary>
+    public DateTimeOffset? AskedForStancesAt { get; init; }
+
     internal Absences After(Recorded<MeetingEvent> recorded) => recorded.Event switch
     {
         MeetingEvent.Excused e => NotComing(e.Seat) with { Excused = Excused.Add(e.Seat) },
@@ -31,6 +34,7 @@ public sealed record Absences(ImmutableArray<MemberId> Excused, ImmutableArray<M
         {
             Discussions = [.. Discussions.Union(e.Discussions).TakeLast(MeetingLimits.MaxItems)],
             RemindedOfStancesAt = e.IsReminder ? recorded.Time : RemindedOfStancesAt,
+            AskedForStancesAt = e.IsReminder ? AskedForStancesAt : recorded.Time,
         },
         MeetingEvent.Rearranged => this with { RemindedAt = null },
         _ => throw MeetingFold.CannotFollow(recorded),

@@ -182,7 +182,7 @@ scripts:
         Advisory bodies should be free to meet remotely as long as the public can take part.
         The league supports open meetings and access to public records. Deadlines should be workable for a small staff, and the same standards should apply to state government.
         Pay, benefits and working conditions should be decided through local bargaining. The league opposes state mandates that increase pension or workers’ compensation costs without funding them.
-        Cities should be able to use new technology responsibly, under rules that protect privacy and are proportionate to the risk.
+        Cities should be able to use automated tools and other new technology responsibly, under rules that protect privacy and are proportionate to the risk.
 
         # Housing, Community, and Economic Development
         Cities should set the building standards that local climate and geology require.

@@ -48,15 +48,16 @@ hearings:
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "71", ballot: "No" } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "78", ballot: Aye } }
   - { by: staff, do: hearings.report-roll, with: { bill: SB 601, moment: { kind: OnCall, ayes: 6, noes: 3 } } }
-# The story's hearing goes on only while its page is open.
+# The story's hearings go on only while their pages are open. The second begins with the second tour.
 - committee: CX05
   day: today
   time: now
   room: State Capitol, Room 444
   bills: [SB 594]
-  acts:
+  acts: &presented
   - { by: staff, do: hearings.report, with: { bill: SB 594, moment: { kind: ItemUp } } }
   - { by: staff, do: hearings.report, with: { bill: SB 594, moment: { kind: AuthorPresents } } }
+- { committee: CX16, day: today, time: now, room: "State Capitol, Room 437", bills: [SB 594], acts: *presented }
 - { committee: CS82, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 1294, AB 259] }
 - { committee: CS61, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 891, AB 300, AB 654, AB 1109, AB 340] }
 

@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Sessions;
@@ -32,7 +33,7 @@ public static class AgendaFiles
         if (await MeetingFiles.Look(topics, http, id) is not { Plan: { } plan } view)
             return NotFound(MeetingRefusals.NoSuchMeeting.Sentence);
         if (await http.Viewer() is not { } viewer || !MeetingRights.MayManage(viewer.Profile, plan.Group))
-            return Results.Text(MeetingRefusals.NotYourMeeting.Sentence, statusCode: StatusCodes.Status403Forbidden);
+            return new RefusalResult(MeetingRefusals.NotYourMeeting.Sentence, StatusCodes.Status403Forbidden);
         var letterhead = (await grains.FactOf(LetterheadId.League))?.Text.For((await grains.FactOf(plan.Group))?.Privacy);
         var notes = await ResultNotes.Read(topics, plan.Items, http.RequestAborted);
         return File(http, AgendaPaper.Draft(plan, letterhead, notes), $"draft-agenda-{view.Meeting}", ending);
@@ -46,5 +47,5 @@ public static class AgendaFiles
             : Results.File(press.WriteWord(paper), Word, $"{name}.docx");
     }
 
-    private static IResult NotFound(string sentence) => Results.Text(sentence, statusCode: StatusCodes.Status404NotFound);
+    private static RefusalResult NotFound(string sentence) => new(sentence, StatusCodes.Status404NotFound);
 }

@@ -34,7 +34,7 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
             meetings.RemoveAll(meeting => meeting.Plan?.Group == head.Group);
 
         var position = await reading.Position(head.Bill);
-        var steps = OutcomeSteps.Of(thread, meetings, position);
+        var steps = OutcomeSteps.WithoutRepeats(OutcomeSteps.Of(thread, meetings, position));
         ImmutableArray<ThreadLine> results =
             [.. steps.Select(step => new ThreadLine(step.At, $"{step.Heading} {step.Words} ({step.Source})", step.Address))];
         ImmutableArray<MotionPlace> places = [.. motions.Select(motion => MotionPlaces.InPrivate(motion.Sent))];

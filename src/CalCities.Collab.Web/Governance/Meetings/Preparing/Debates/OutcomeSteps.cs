@@ -42,6 +42,21 @@ internal static class OutcomeSteps
         return [.. steps];
     }
 
+    /// <summary>A body that adopts the same words again is listed once, with its latest vote and the day of the one before.</summary>
+    public static ImmutableArray<OutcomeStep> WithoutRepeats(ImmutableArray<OutcomeStep> steps)
+    {
+        List<OutcomeStep> shown = [];
+        foreach (var step in steps)
+        {
+            if (step.IsAdopted && shown is [.., { IsAdopted: true } before] && (before.Body, before.Words) == (step.Body, step.Words))
+                shown[^1] = step with { Notes = step.Notes.Add($"This repeats its vote of {California.Date(before.At)}.") };
+            else
+                shown.Add(step);
+        }
+
+        return [.. shown];
+    }
+
     /// <summary>The last position that was adopted, or else the last motion that was. Then what another body has done since.</summary>
     public static IEnumerable<OutcomeStep> Headline(ImmutableArray<OutcomeStep> steps)
     {

@@ -1,3 +1,4 @@
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
@@ -37,10 +38,10 @@ internal static class PacketEndpoints
         else if (posted is not null)
             packet = await reader.ForThePublic(meeting, posted, cancel);
         else
-            return Results.Text(NoPacket, statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult(NoPacket, StatusCodes.Status404NotFound);
 
         if (await press.Print(packet with { Foot = papers.Labeled(packet.Foot) }, papers.Fonts, cancel) is not { } pdf)
-            return Results.Text(Busy, statusCode: StatusCodes.Status503ServiceUnavailable);
+            return new RefusalResult(Busy, StatusCodes.Status503ServiceUnavailable);
         return Results.File(pdf, "application/pdf", $"packet-{meeting}{(packet.IsPublic ? "" : "-members")}.pdf");
     }
 
@@ -53,7 +54,7 @@ internal static class PacketEndpoints
         var onItems = (plan?.Items ?? []).SelectMany(item => item.Text.AllFiles());
         var file = onItems.Concat(PublicAgenda.FilesIn(postings)).FirstOrDefault(one => one.Has(hash));
         if (file is null || await files.Open(file, http.RequestAborted) is not { } stored)
-            return Results.Text(NoFile, statusCode: StatusCodes.Status404NotFound);
+            return new RefusalResult(NoFile, StatusCodes.Status404NotFound);
         var mayReplace = plan is not null && await http.Viewer() is { } viewer && MeetingRights.MayManage(viewer.Profile, plan.Group);
         return await stored.AsDownload(http, file.Format, file.Name, mayReplace);
     }
