@@ -60,8 +60,10 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
     {
         await FollowTheGuide(phone, "More to try");
         await Press(phone, "Work as league staff");
+        await Expect(phone.Page.GetByText("On SB 329.")).ToBeVisibleAsync();
         await Press(phone, "Put on the agenda");
         await Expect(phone.Page.GetByLabel("Committee and meeting")).ToHaveValueAsync("cs-next");
+        await phone.Loaded();
         await Press(phone, "Put on the agenda");
         await FollowTheGuide(phone, "Go there");
         await Press(phone, "Post the changed agenda");

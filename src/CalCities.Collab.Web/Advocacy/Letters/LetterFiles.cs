@@ -36,10 +36,10 @@ public static class LetterFiles
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.
         app.MapPost("/letters/{bill}/record", async (HttpContext http, IFormCollection form, LetterQueries letters, LiveTopics topics, PaperPress press, IAudit audit, TimeProvider clock, string bill) =>
         {
-            if (BillNumber.Of(new(bill)) is null)
+            if (BillNumber.Of(new(bill)) is not { } measure)
                 return new RefusalResult(LetterRefusals.NoSuchMeasure.Sentence, StatusCodes.Status404NotFound);
             var sent = (await letters.SentOn(new(bill), http.RequestAborted)).Rows;
-            await audit.Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the letters on {bill}.");
+            await audit.Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the letters on {measure}.");
             http.Response.ContentType = "application/zip";
             http.Response.Headers.ContentDisposition = $"attachment; filename=\"letters-{bill}.zip\"";
             await using var held = new HeldBack(http.Response.Body);
