@@ -9,7 +9,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.BillLists;
@@ -57,7 +56,7 @@ public sealed partial class BillTable
         if (isUndoNew)
         {
             isUndoNew = false;
-            await undoButton.FocusIfShown();
+            await undoButton.FocusAsync();
         }
 
         if (followedFor is not null && followedFor != WhatIsShown())

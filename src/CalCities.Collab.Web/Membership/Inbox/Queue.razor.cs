@@ -1,5 +1,4 @@
 using CalCities.Collab.Contributions;
-using CalCities.Collab.Shell;
 using CalCities.Collab.ToDos;
 using Microsoft.AspNetCore.Components;
 
@@ -105,7 +104,7 @@ public sealed partial class Queue : InboxComponent, IWatching
         (drawn, markedAll, announcement) = ([], null, "The list is up to date.");
         dismissals.Clear();
         Update();
-        await status.FocusIfShown(preventScroll: true);
+        await status.FocusAsync(preventScroll: true);
     }
 
     private async Task Open(QueueRow row) => await Reader.MarkRead(Me, row.Entries);

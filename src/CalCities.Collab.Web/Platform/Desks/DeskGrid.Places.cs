@@ -1,4 +1,3 @@
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Desks;
@@ -83,7 +82,7 @@ public sealed partial class DeskGrid<T>
     private async Task SortAgain()
     {
         Rearrange();
-        await filterBox.FocusIfShown();
+        await filterBox.FocusAsync();
     }
 
     private sealed record RowPlace(object Order, string Group);

@@ -1,5 +1,4 @@
 using CalCities.Collab.Search;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 using MudBlazor;
@@ -129,7 +128,7 @@ public sealed partial class DeskGrid<T>
     private async Task HideByItsMenu(DeskColumn<T> column)
     {
         Hide(column, isHidden: true);
-        await filterBox.FocusIfShown();
+        await filterBox.FocusAsync();
     }
 
     /// <summary>The chosen ones stay, also once no row has them.</summary>
@@ -148,7 +147,7 @@ public sealed partial class DeskGrid<T>
     private async Task RemoveFilter(DeskColumn<T> column)
     {
         Only(column, []);
-        await filterBox.FocusIfShown();
+        await filterBox.FocusAsync();
     }
 
     private void GroupBy(string title)
@@ -160,7 +159,7 @@ public sealed partial class DeskGrid<T>
     private async Task Ungroup()
     {
         GroupBy("");
-        await filterBox.FocusIfShown();
+        await filterBox.FocusAsync();
     }
 
     private void Type(ChangeEventArgs change)

@@ -1,5 +1,4 @@
 using Bunit;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
 using Microsoft.JSInterop;
@@ -85,24 +84,6 @@ public sealed class ScriptComponentTests : BunitContext
         Assert.Equal(["show", "show", "stop"], script.Invocations.Select(call => call.Identifier));
     }
 
-    [Fact]
-    public async Task An_element_that_has_gone_is_not_focused()
-    {
-        var focus = JSInterop.SetupVoid("Blazor._internal.domWrapper.focus", _ => true);
-        focus.SetException(new JSException("Unable to focus an invalid element."));
-
-        await Render<Panel>().Instance.Focus();
-
-        Assert.Single(focus.Invocations);
-    }
-
-    [Fact]
-    public void Pages_move_the_focus_only_in_that_way() =>
-        Assert.Equal(["Focusing.cs"],
-            from file in Repository.Sources("src", ".cs", ".razor")
-            where file.Text.Contains(".FocusAsync(", StringComparison.Ordinal)
-            select Path.GetFileName(file.Path), StringComparer.Ordinal);
-
     public sealed class Panel : ScriptComponent
     {
         private ElementReference root;
@@ -112,8 +93,6 @@ public sealed class ScriptComponentTests : BunitContext
         public Task<bool> Start() => StartScript("./panel.js", "start", root);
 
         public Task Show() => CallScript("show");
-
-        public ValueTask Focus() => root.FocusIfShown();
 
         protected override void BuildRenderTree(RenderTreeBuilder builder)
         {

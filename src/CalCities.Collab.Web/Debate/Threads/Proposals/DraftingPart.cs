@@ -23,6 +23,6 @@ public abstract class DraftingPart : HubComponent
         var element = focus?.Invoke();
         focus = null;
         if (element is { Context: not null } drawn)
-            await drawn.FocusIfShown();
+            await drawn.FocusAsync();
     }
 }

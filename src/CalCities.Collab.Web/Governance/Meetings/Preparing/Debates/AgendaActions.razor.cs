@@ -3,7 +3,6 @@ using CalCities.Collab.Dockets;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using CalCities.Collab.Referrals;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 
@@ -46,7 +45,7 @@ public sealed partial class AgendaActions
         if (!takesFocus)
             return;
         takesFocus = false;
-        await root.FocusIfShown();
+        await root.FocusAsync();
     }
 
     private string IdOf(string field) => FormattableString.Invariant($"agenda-{field}-{Proposal.Number}");
