@@ -13,6 +13,9 @@ internal sealed class DemoActors(
 {
     private const int ThreadsAtOnce = 8;
 
+    /// <summary>More than the members of a committee that hears the story's bill.</summary>
+    private const int MaxCuesOfRoll = 16;
+
     private static readonly TimeSpan Typing = TimeSpan.FromSeconds(5), BetweenOtherThreads = TimeSpan.FromSeconds(45);
 
     /// <summary>The first page reports its watchers once a second.</summary>
@@ -188,9 +191,14 @@ internal sealed class DemoActors(
         {
             audience.StoryHearing = hearing.Id;
             await GoOn(hearing, content, moment, isDue: false, cancel);
-            if ((await stage.Read(hearing.Id, cancel)).View?.Find(Story.Bill) is not { IsDone: true })
+            // The last visitor may have left in the middle of the roll.
+            for (var cues = 0; cues < MaxCuesOfRoll && await Heard(hearing) is { IsDone: false, Marks.IsEmpty: false }; cues++)
+                await GoOn(hearing, content, moment, isDue: true, cancel);
+            if (await Heard(hearing) is not { IsDone: true })
                 return;
         }
+
+        async Task<Hearings.BillHeard?> Heard(DemoHearing hearing) => (await stage.Read(hearing.Id, cancel)).View?.Find(Story.Bill);
     }
 
     private static bool IsOfStory(DemoHearing hearing) => hearing.Bills.Contains(Story.Bill);
