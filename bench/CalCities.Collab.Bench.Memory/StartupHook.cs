@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.IO.Pipes;
+using CalCities.Collab.Bench;
 
 /// <summary>Runs inside the measured host: whoever connects to its pipe has it collect and hears how many bytes are left on the managed heap.</summary>
 [SuppressMessage("Design", "MA0047", Justification = "DOTNET_STARTUP_HOOKS asks for this name, in no namespace.")]
@@ -12,7 +13,13 @@ internal static class StartupHook
     public static void Initialize()
     {
         if (Environment.GetEnvironmentVariable(PipeSetting) is { Length: > 0 } pipe)
+        {
             new Thread(() => Answer(pipe)) { IsBackground = true }.Start();
+            new Thread(() => UsageReport.Answer(pipe)) { IsBackground = true }.Start();
+        }
+
+        if (Environment.GetEnvironmentVariable(UsageReport.FileSetting) is { Length: > 0 } file)
+            UsageReport.WriteAtExit(file);
     }
 
     private static void Answer(string name)

@@ -90,7 +90,7 @@ internal static class Extracts
     }
 
     /// <summary>A snapshot in the official form: per bill six prints, some thirty actions and four roll calls of 40 votes. Each hundredth bill can have moved on: another action, and one print's words corrected.</summary>
-    private static void Make(string path, int bills, int changedEvery)
+    public static void Make(string path, int bills, int changedEvery)
     {
         using var zip = ZipFile.Open(path, ZipArchiveMode.Create);
         var tables = Tables.ToDictionary(name => name, _ => new StringBuilder(), StringComparer.Ordinal);

@@ -48,6 +48,9 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
     /// <summary>Bytes of renderings and rows so far, before compression.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>The size of the prerendered page.</summary>
+    public long HtmlBytes { get; private init; }
+
     /// <summary>Loads a page and starts its circuit; returns when a rendering held the text.</summary>
     public static async Task<LivePage> Open(Uri host, HubSession member, HttpClient http, string path, string text)
     {
@@ -61,7 +64,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
         if (roots.Length == 0)
             throw new InvalidOperationException($"{path} has no interactive part.");
 
-        var page = new LivePage(await Line.Open(host, "/_blazor", member.Cookies, compresses: true));
+        var page = new LivePage(await Line.Open(host, "/_blazor", member.Cookies, compresses: true)) { HtmlBytes = html.Length };
         try
         {
             var rendered = page.Sees(text);

@@ -8,23 +8,19 @@ namespace CalCities.Collab.Bench;
 /// <summary>The hub as a process of its own, in a new folder; it tells how much memory it holds.</summary>
 internal sealed class MeasuredHost : IAsyncDisposable
 {
-    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(10);
 
     private readonly string folder = Directory.CreateTempSubdirectory("collab-bench-").FullName;
     private readonly string pipe;
     private readonly Process process;
+    private StreamReader? usage;
 
     private MeasuredHost(string[] settings)
     {
         Address = new Uri(FormattableString.Invariant($"http://127.0.0.1:{Ports.Reserve()}"));
         pipe = Path.Combine(folder, "memory");
-        // The host as the build made it, in the same configuration as this program.
-        var program = Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "bin",
-            Path.GetRelativePath(Path.Combine(Repository.Root, "bench", "CalCities.Collab.Bench", "bin"), AppContext.BaseDirectory), "CalCities.Collab.Web.dll");
-        var other = Environment.GetEnvironmentVariable("COLLAB_BENCH_PROGRAM");
-        string[] command = string.IsNullOrEmpty(other) ? ["dotnet", program] : [other];
-        process = Process.Start(new ProcessStartInfo(command[0],
-            [.. command[1..], "--urls", Address.ToString(), "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000",
+        process = Process.Start(new ProcessStartInfo(Command[0],
+            [.. Command[1..], "--urls", Address.ToString(), "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000",
                 $"--Cluster:SiloPort={Ports.Reserve()}", "--Backups:Folder=off", .. settings])
         {
             WorkingDirectory = folder,
@@ -40,6 +36,11 @@ internal sealed class MeasuredHost : IAsyncDisposable
         // Read and let go, so that the report stands alone; errors are shown.
         process.BeginOutputReadLine();
     }
+
+    /// <summary>What starts the program: another build if one is named, or else the one in this program's configuration.</summary>
+    public static string[] Command { get; } = Environment.GetEnvironmentVariable("COLLAB_BENCH_PROGRAM") is { Length: > 0 } other
+        ? [other]
+        : ["dotnet", Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "bin", Configuration, "CalCities.Collab.Web.dll")];
 
     public Uri Address { get; }
 
@@ -61,6 +62,9 @@ internal sealed class MeasuredHost : IAsyncDisposable
             return process.WorkingSet64;
         }
     }
+
+    private static string Configuration =>
+        Path.GetRelativePath(Path.Combine(Repository.Root, "bench", "CalCities.Collab.Bench", "bin"), AppContext.BaseDirectory);
 
     /// <summary>Starts it and waits until it is ready.</summary>
     public static async Task<MeasuredHost> Start(params string[] settings)
@@ -105,8 +109,36 @@ internal sealed class MeasuredHost : IAsyncDisposable
     /// <summary>Ends it without warning, as kill -9 does.</summary>
     public void Kill() => process.Kill();
 
+    /// <summary>Its processor time and the bytes that it has allocated, so far.</summary>
+    public async Task<Usage> Spent()
+    {
+        if (usage is null)
+        {
+            var line = new NamedPipeClientStream(".", UsageReport.PipeBeside(pipe), PipeDirection.InOut, PipeOptions.Asynchronous);
+            await line.ConnectAsync(10_000);
+            usage = new StreamReader(line);
+        }
+
+        await usage.BaseStream.WriteAsync(new byte[1]);
+        return Usage.Parse((await usage.ReadLineAsync())!);
+    }
+
+    /// <summary>Waits until it has used less than a twentieth of a processor for this long, and returns what it has spent.</summary>
+    public async Task<Usage> Idle(TimeSpan quiet)
+    {
+        while (true)
+        {
+            var before = await Spent();
+            await Task.Delay(quiet);
+            var after = await Spent();
+            if ((after - before).Processor < quiet / 20)
+                return after;
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
+        usage?.Dispose();
         if (!process.HasExited)
             process.Kill();
         await process.WaitForExitAsync();

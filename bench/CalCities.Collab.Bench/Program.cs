@@ -25,7 +25,10 @@ return args switch
         await Printed(() => RollCall.Measure(many, looking, 0)),
     ["churn"] => await Printed(Churn.Measure),
     ["committee"] => await Printed(CommitteePages.Measure),
-    ["years", var store and ("SQLite" or "PostgreSQL")] => await Printed(() => Years.Measure(store)),
+    ["hold"] => await Printed(Hold.Run),
+    ["walk"] => await Printed(() => Walk.Measure(Walk.Parts, "")),
+    ["walk", var part] when Walk.Parts.Contains(part) => await Printed(() => Walk.Measure([part], "")),
+    ["walk", var part, var pattern] when Walk.Parts.Contains(part) => await Printed(() => Walk.Measure([part], pattern)),
     ["hosts"] => await Printed(Hosts.Measure),
     ["failover"] => await Printed(() => Failover.Measure(RollCall.Delegates)),
     ["failover", var electors] when Number(electors, Failover.Fewest, Ballots.Most) is { } many =>
@@ -38,7 +41,7 @@ return args switch
     ["extract", var bills, var database] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, database)),
     ["search", var times, var store and ("SQLite" or "PostgreSQL")] when Number(times, 1, Searches.MostTimes) is { } many =>
         await Printed(() => Searches.Measure(many, store)),
-    _ => Usage(),
+    _ => Help(),
 };
 
 static async Task<int> Printed(Func<Task> measure)
@@ -51,7 +54,7 @@ static async Task<int> Printed(Func<Task> measure)
 static int? Number(string text, int least, int most) =>
     int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most ? number : null;
 
-static int Usage()
+static int Help()
 {
     Console.Error.WriteLine(FormattableString.Invariant($"""
         bench append                        commands a second beside raw appends
@@ -64,7 +67,7 @@ static int Usage()
         bench committee                     the memory of a meeting's page with its discussion
         bench watchers WATCHERS             one vote before a gallery, beside a bare event stream and Socket.IO: up to {Watchers.Most}
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
-        bench years STORE                   the main pages after one year and after ten, on SQLite or PostgreSQL
+        bench walk [PART [PATTERN]]         everything at a league's size and at ten times that; a part is {string.Join(", ", Walk.Parts)}
         bench hosts                         ballots on one host and across two, and loading their meeting; needs PostgreSQL
         bench failover [ELECTORS]           a roll call while the host that holds its meeting is killed; needs PostgreSQL
         bench votes                         the pages of legislators and counts, with 800,000 votes

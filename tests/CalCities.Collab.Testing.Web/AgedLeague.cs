@@ -8,6 +8,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Testing;
@@ -18,9 +19,11 @@ public sealed record YearOfWork(int Bills, int Positions, int Samples, int Meeti
 /// <summary>Writes years of history through the dispatcher, each at its own time, the last ending now.</summary>
 public sealed class AgedLeague
 {
-    public static readonly MemberId Staff = new("staff"), Member = SeatOf(0, 1);
+    public static readonly MemberId Staff = new("staff"), Clerk = new("clerk"), Member = SeatOf(0, 1);
 
-    private static readonly MemberId Clerk = new("clerk");
+    /// <summary>Above the numbers of the demonstration's bills.</summary>
+    private const int FirstBill = 3_001;
+
     private static readonly Actor.Program Import = new("aging");
     private static readonly string[] Subjects = ["Housing", "Water", "Transit", "Parks", "Elections", "Wildfire", "Recycling"];
     private static readonly string[] Ends = ["Chaptered", "Vetoed", "Died"];
@@ -46,24 +49,35 @@ public sealed class AgedLeague
         .. from page in new[] { "/", "/bills", "/letters", "/admin", "/admin/positions" } select ((MemberId?)Staff, page),
     ];
 
+    /// <summary>Fills an empty database.</summary>
     public static async Task Fill(string database, int years, YearOfWork size)
     {
-        var (now, clock) = (TestClock.Now, new DemoClock(TestClock.Shared));
+        var clock = new DemoClock(TestClock.Shared);
         await using var hub = await TestHub.Start(database, builder => clock.AddTo(builder.Services));
-        var league = new AgedLeague(hub, clock, size);
-        clock.StepTo(now.AddYears(-years).AddDays(-1));
-        await league.Found();
-        for (var ago = years - 1; ago >= 0; ago--)
-            await league.Live(ago, now.AddYears(-ago));
-        clock.ReturnToPresent();
-        await hub.CaughtUp();
+        clock.StepTo(TestClock.Now.AddYears(-years).AddDays(-1));
+        await hub.Join(Staff.Value, "Legislative Advocate", null, Duty.Staff);
+        await hub.Join(Clerk.Value, "Committee Clerk", null, Duty.Clerk);
+        await hub.Found(GroupId.Board.Value, "Board of Directors", GroupKind.Board);
+        await new AgedLeague(hub, clock, size).Live(years);
     }
+
+    /// <summary>A host on a filled demonstration, on that demonstration's day.</summary>
+    public static Task<TestHub> OpenDemonstration(string database)
+    {
+        var clock = new DemoClock(TestClock.Shared);
+        clock.GoOnFrom(DemoDay.FirstMorning.AddHours(1));
+        return TestHub.Start(database, builder => clock.AddTo(builder.Services));
+    }
+
+    /// <summary>Adds the years to a hub from <see cref="OpenDemonstration"/>.</summary>
+    public static Task AddTo(TestHub hub, int years, YearOfWork size) =>
+        new AgedLeague(hub, hub.Services.GetRequiredService<DemoClock>(), size).Live(years);
 
     private static GroupId Committee(int number) => new(Invariant($"c{number}"));
 
-    private static MemberId SeatOf(int committee, int seat) => new(Invariant($"c{committee}-seat-{seat}"));
+    public static MemberId SeatOf(int committee, int seat) => new(Invariant($"c{committee}-seat-{seat}"));
 
-    private static string Prose(int seed) => string.Join(" Our council asks about ", Subjects.Select((_, i) => Subjects[(seed + i) % 7]));
+    public static string Prose(int seed) => string.Join(" Our council asks about ", Subjects.Select((_, i) => Subjects[(seed + i) % 7]));
 
     private static CommandId NewId() => new(Guid.CreateVersion7().ToString("N"));
 
@@ -102,11 +116,20 @@ public sealed class AgedLeague
     private Task Observe(BillNumber number, DateOnly day, bool hasEnded) =>
         Recorded(hub.Dispatcher.Execute(Import, number.Id, NewId(), (BillCommand)new BillCommand.Observe(Observed(number, day, hasEnded))));
 
-    private async Task Found()
+    private async Task Live(int years)
     {
-        await hub.Join(Staff.Value, "Legislative Advocate", null, Duty.Staff);
-        await hub.Join(Clerk.Value, "Committee Clerk", null, Duty.Clerk);
-        await hub.Found(GroupId.Board.Value, "Board of Directors", GroupKind.Board);
+        clock.ReturnToPresent();
+        var now = clock.GetUtcNow();
+        clock.StepTo(now.AddYears(-years).AddDays(-1));
+        await FoundCommittees();
+        for (var ago = years - 1; ago >= 0; ago--)
+            await LiveYear(ago, now.AddYears(-ago));
+        clock.ReturnToPresent();
+        await hub.CaughtUp();
+    }
+
+    private async Task FoundCommittees()
+    {
         for (var committee = 0; committee < size.Committees; committee++)
         {
             var group = await hub.Found(Committee(committee).Value, $"{Subjects[committee]} Committee");
@@ -115,10 +138,10 @@ public sealed class AgedLeague
         }
     }
 
-    private async Task Live(int ago, DateTimeOffset end)
+    private async Task LiveYear(int ago, DateTimeOffset end)
     {
         var (start, first) = (end.AddYears(-1), California.FirstYearOfSessionOn(California.Day(end)));
-        var bills = Enumerable.Range(1 + (ago % 2 * size.Bills), size.Bills)
+        var bills = Enumerable.Range(FirstBill + (ago % 2 * size.Bills), size.Bills)
             .Select(number => new BillNumber(Invariant($"{first}{first + 1}"), 0, "AB", number)).ToList();
         clock.StepTo(start.AddDays(3));
         await Parallel.ForEachAsync(bills, AtOnce, async (bill, _) => await Observe(bill, California.Day(start), hasEnded: false));

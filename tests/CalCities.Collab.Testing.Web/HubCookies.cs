@@ -14,13 +14,16 @@ public static class HubCookies
         Task.WhenAll(members.Select(hub.Cookies));
 
     /// <summary>The cookies of a member who has signed in, good at any host on this hub's database.</summary>
-    public static async Task<CookieContainer> Cookies(this TestHub hub, MemberId member)
+    public static Task<CookieContainer> Cookies(this TestHub hub, MemberId member) =>
+        hub.CookiesAt(member, hub.Services.GetRequiredService<TimeProvider>().GetUtcNow());
+
+    /// <summary>The same for a host whose cookies go by another clock, as a demonstration's do.</summary>
+    public static async Task<CookieContainer> CookiesAt(this TestHub hub, MemberId member, DateTimeOffset now)
     {
         const string Scheme = CookieAuthenticationDefaults.AuthenticationScheme;
         var credential = await hub.Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser on a device", "test");
         var format = new TicketDataFormat(hub.Services.GetRequiredService<IDataProtectionProvider>()
             .CreateProtector("Microsoft.AspNetCore.Authentication.Cookies.CookieAuthenticationMiddleware", Scheme, "v2"));
-        var now = hub.Services.GetRequiredService<TimeProvider>().GetUtcNow();
         var ticket = new AuthenticationTicket(SignedIn.Principal(new Caller(member, credential), member.Value),
             new AuthenticationProperties { IssuedUtc = now, ExpiresUtc = now.AddHours(1) }, Scheme);
         var cookies = new CookieContainer();

@@ -5,7 +5,7 @@ using System.Text.Json;
 namespace CalCities.Collab;
 
 /// <summary>Makes up events and commands, with every part filled and no two parts the same.</summary>
-internal sealed class Sample
+public sealed class Sample
 {
     private readonly object[] given;
     private int made;
@@ -15,13 +15,13 @@ internal sealed class Sample
     public static object Of(Type type) => new Sample([]).Make(type, "event");
 
     /// <summary>One of each kind of a family, in the order of its file. A given value fills every part of its type.</summary>
-    public static ImmutableArray<TFamily> OfEvery<TFamily>(params object[] given) =>
-    [
-        .. from kind in typeof(TFamily).GetNestedTypes()
-           where kind.BaseType == typeof(TFamily)
-           orderby kind.MetadataToken
-           select (TFamily)new Sample(given).Make(kind, "sample"),
-    ];
+    public static ImmutableArray<TFamily> OfEvery<TFamily>(params object[] given) => [.. OfEvery(typeof(TFamily), given).Cast<TFamily>()];
+
+    public static IEnumerable<object> OfEvery(Type family, params object[] given) =>
+        from kind in family.GetNestedTypes()
+        where kind.BaseType == family
+        orderby kind.MetadataToken
+        select new Sample(given).Make(kind, "sample");
 
     private object Make(Type type, string name)
     {

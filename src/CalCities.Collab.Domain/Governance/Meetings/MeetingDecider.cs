@@ -10,15 +10,21 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
 
     public static Fact? GetFact(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
-    /// <summary>A correction changes earlier steps, so the meeting is folded again from its first one.</summary>
+    /// <summary>A correction changes earlier steps, so the meeting is folded again from before the first that changes.</summary>
     public static Meeting Fold(Meeting state, Recorded<MeetingEvent> recorded)
     {
         // No rule reads the text, so the state does without it.
         if (recorded.Event is MinutesStored)
             return state;
         var journal = state.Journal.After(recorded);
-        var meeting = recorded.Event is RecordCorrected ? journal.Steps.Aggregate(Initial, FoldStep) : FoldStep(state, recorded);
-        return meeting with { Journal = journal };
+        if (recorded.Event is RecordCorrected e)
+        {
+            var (corrected, checkpoints) = journal.Checkpoints.Refold(journal.Steps, state.Journal.UnchangedBy(e), Initial, FoldStep);
+            return corrected with { Journal = journal with { Checkpoints = checkpoints } };
+        }
+
+        var meeting = FoldStep(state, recorded);
+        return meeting with { Journal = journal with { Checkpoints = journal.Checkpoints.After(recorded, journal.Steps.Count, meeting) } };
     }
 
     internal static Meeting FoldStep(Meeting state, Recorded<MeetingEvent> step) => MeetingFold.After(state, step, PartsOf(step.Event));

@@ -55,6 +55,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
 
     internal UnannouncedBallots Unannounced { get; private init; } = UnannouncedBallots.None;
 
+    /// <summary>Like the journal, they are left out of a view that hides a tally.</summary>
+    internal Checkpoints<MeetingView> Checkpoints { get; init; } = Checkpoints<MeetingView>.None;
+
     internal UndoableStep? LastStepForChairOrClerk { get; init; }
 
     internal ImmutableArray<MemberId> AwaitedForChairOrClerk { get; init; } = [];
@@ -73,7 +76,11 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     {
         var state = MeetingDecider.Fold(view.State, recorded);
         var next = recorded.Event is MeetingEvent.RecordCorrected e ? view.Replayed(state, e) : view.After(state, recorded);
-        next = next with { Unannounced = view.Unannounced.After(recorded) };
+        next = next with
+        {
+            Unannounced = view.Unannounced.After(recorded),
+            Checkpoints = next.Checkpoints.After(recorded, state.Journal.Steps.Count, next),
+        };
         if (recorded.Event is MeetingEvent.VoteCorrected recount)
             next = next with { Record = view.Superseding(view.LinesWithResultOf(recount.Vote)) };
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
@@ -129,7 +136,10 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
 
     /// <summary>The view of a meeting's corrected steps, without the log.</summary>
     internal static MeetingView Of(StreamId stream, Meeting state) =>
-        state.Journal.Steps.Aggregate(Blank(stream), (view, step) => view.After(MeetingDecider.FoldStep(view.State, step), step));
+        state.Journal.Steps.Aggregate(Blank(stream), FoldStep);
+
+    private static MeetingView FoldStep(MeetingView view, Recorded<MeetingEvent> step) =>
+        view.After(MeetingDecider.FoldStep(view.State, step), step);
 
     private MeetingView After(Meeting state, Recorded<MeetingEvent> step)
     {
@@ -157,7 +167,8 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     {
         var wrong = e.Changes.Where(change => change.Steps is not [.., var now] || State.Journal.At(change.Line) is not { } was
             || was.Time != now.At || Kinds.Write(was.Event) != Kinds.Write(now.Event)).Select(change => change.Line).ToHashSet();
-        return Of(Meeting.Stream, state) with { State = state, Record = Superseding(wrong) };
+        var (view, checkpoints) = Checkpoints.Refold(state.Journal.Steps, State.Journal.UnchangedBy(e), Blank(Meeting.Stream), FoldStep);
+        return view with { State = state, Record = Superseding(wrong), Checkpoints = checkpoints };
     }
 
     private ImmutableList<RecordLine> Superseding(HashSet<long> wrong) =>

@@ -78,6 +78,7 @@ internal static class HiddenTally
         return view with
         {
             State = view.State with { Journal = Journal.Empty },
+            Checkpoints = Checkpoints<MeetingView>.None,
             Record = view.Record.RemoveAll(line => whole.Unannounced.Contains(line.Version)),
         };
     }

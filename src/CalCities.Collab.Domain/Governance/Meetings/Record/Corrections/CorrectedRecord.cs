@@ -79,7 +79,8 @@ internal static class CorrectedRecord
             return null;
         var isNew = !HaveSameResult(was, now);
         var corrected = new VoteCorrected(was.Vote.Vote, now.Why!, now.Apart, isNew);
-        var isSame = Kinds.Write(corrected) == Kinds.Write(corrected with { Why = was.Why!, Apart = was.Apart })
+        var before = corrected with { Why = was.Why!, Apart = was.Apart };
+        var isSame = (corrected == before || Kinds.Write(corrected) == Kinds.Write(before))
             && (was.Motion.Mover, was.Motion.Second) == (now.Motion.Mover, now.Motion.Second);
         return isSame && !isNew ? null : corrected;
     }

@@ -11,6 +11,8 @@ public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int La
 {
     public static Journal Empty { get; } = new([], 0, 0);
 
+    internal Checkpoints<Meeting> Checkpoints { get; init; } = Checkpoints<Meeting>.None;
+
     public Recorded<MeetingEvent>? At(long line) => StepAt(Steps, line);
 
     /// <summary>The step that a line is named for.</summary>
@@ -26,13 +28,26 @@ public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int La
         _ => this with { Steps = Steps.Add(recorded) },
     };
 
-    /// <summary>What turns these steps into the others.</summary>
-    internal ImmutableArray<JournalChange> ChangesTo(IEnumerable<Recorded<MeetingEvent>> others)
+    /// <summary>How many of the first steps the others share with these.</summary>
+    internal int SameAtStart(List<Recorded<MeetingEvent>> others) =>
+        Steps.Zip(others).TakeWhile(pair => ReferenceEquals(pair.First, pair.Second)).Count();
+
+    /// <summary>How many of the first steps a correction leaves as they are.</summary>
+    internal int UnchangedBy(RecordCorrected e)
     {
-        var now = others.ToLookup(step => step.Version);
+        var lines = e.Changes.Select(change => change.Line).ToHashSet();
+        return e.DaysMoved == 0 ? Steps.TakeWhile(step => !lines.Contains(step.Version)).Count() : 0;
+    }
+
+    /// <summary>What turns these steps into the others.</summary>
+    internal ImmutableArray<JournalChange> ChangesTo(List<Recorded<MeetingEvent>> others)
+    {
+        var same = SameAtStart(others);
+        var lines = Steps.Skip(same).Concat(others.Skip(same)).Select(step => step.Version).ToHashSet();
+        var now = others.Where(step => lines.Contains(step.Version)).ToLookup(step => step.Version);
         return
         [
-            .. from line in Steps.GroupBy(step => step.Version)
+            .. from line in Steps.Where(step => lines.Contains(step.Version)).GroupBy(step => step.Version)
                where !line.SequenceEqual(now[line.Key], ReferenceEqualityComparer.Instance)
                select new JournalChange(line.Key, [.. now[line.Key].Select(step => new CorrectedStep(step.Actor, step.Time, step.Event))]),
         ];
@@ -41,10 +56,11 @@ public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int La
     private ImmutableList<Recorded<MeetingEvent>> Corrected(RecordCorrected e)
     {
         var changes = e.Changes.ToDictionary(change => change.Line, change => change.Steps);
-        var steps = Steps.GroupBy(step => step.Version).SelectMany(line => changes.TryGetValue(line.Key, out var changed)
+        var unchanged = UnchangedBy(e);
+        var steps = Steps.Skip(unchanged).GroupBy(step => step.Version).SelectMany(line => changes.TryGetValue(line.Key, out var changed)
             ? changed.Select(step => line.Last() with { Actor = step.By, Time = step.At, Event = step.Event })
             : line);
-        return [.. e.DaysMoved == 0 ? steps : MovedBy(e.DaysMoved, [.. steps])];
+        return Steps.GetRange(0, unchanged).AddRange(e.DaysMoved == 0 ? steps : MovedBy(e.DaysMoved, [.. steps]));
     }
 
     /// <summary>A record from paper keeps the day on which it was confirmed.</summary>

@@ -4,7 +4,7 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Plays edited steps from the beginning. It drops those that no longer fit, and counts each vote again on the roll of its moment.
+/// Plays edited steps from before the first change. It drops those that no longer fit, and counts each vote again on its moment's roll.
 /// Where the body went on from a wrong result, the close stays as it was announced, so that the later steps still follow.
 /// </summary>
 internal sealed class JournalReplay
@@ -19,15 +19,16 @@ internal sealed class JournalReplay
     private readonly JournalReplay? original;
     private readonly JournalEdit edit;
 
-    private JournalReplay(JournalEdit edit, JournalReplay? original)
+    private JournalReplay(JournalEdit edit, Checkpoint<Meeting> start, JournalReplay? original)
     {
         (this.edit, this.original) = (edit, original);
+        (Meeting, Steps) = (start.State, edit.Steps[..start.Steps]);
         var lastBusiness = edit.Steps.FindLastIndex(step => IsBusiness(step.Event));
         var endsByVote = lastBusiness >= 0 && edit.Steps[lastBusiness] is { Event: ItemFinished } end
             && edit.Steps.Exists(step => step.Version == end.Version - end.Part && step.Event is VoteClosed or RecordCorrected);
         if (endsByVote)
             lastBusiness = edit.Steps.FindLastIndex(lastBusiness - 1, step => IsBusiness(step.Event));
-        for (var at = 0; at < edit.Steps.Count && Refusal is null; at++)
+        for (var at = start.Steps; at < edit.Steps.Count && Refusal is null; at++)
         {
             // If the vote turns out to have failed, it didn't end its item.
             if (endsByVote && at > lastBusiness && edit.Steps[at].Event is ItemFinished && HasLastVoteFailed)
@@ -36,9 +37,9 @@ internal sealed class JournalReplay
         }
     }
 
-    public Meeting Meeting { get; private set; } = MeetingDecider.Initial;
+    public Meeting Meeting { get; private set; }
 
-    public List<Recorded<MeetingEvent>> Steps { get; } = [];
+    public List<Recorded<MeetingEvent>> Steps { get; }
 
     public Refusal? Refusal { get; private set; }
 
@@ -48,8 +49,9 @@ internal sealed class JournalReplay
 
     public static JournalReplay Of(Journal journal, JournalEdit edit)
     {
-        var original = new JournalReplay(new([.. journal.Steps]), null);
-        var replay = new JournalReplay(edit, original);
+        var start = StartOf(journal, edit);
+        var original = new JournalReplay(new([.. journal.Steps]), start, null);
+        var replay = new JournalReplay(edit, start, original);
         if (edit.Needs is var (needed, otherwise) && !replay.Steps.Exists(step => ReferenceEquals(step.Event, needed)))
             replay.Refusal ??= otherwise;
         var protectedBallots = original.ownBallots.Keys.Where(own => !edit.TypedByProposer.Contains((own.Vote, own.Seat)));
@@ -68,6 +70,21 @@ internal sealed class JournalReplay
     public static bool HaveSameOutcome(VoteDone done, VoteResult why, ImmutableArray<ItemOutcome> apart) =>
         done.Why!.Outcome == why.Outcome
         && done.Motion.Covers.All(item => done.OutcomeOn(item) == (done with { Apart = apart }).OutcomeOn(item));
+
+    /// <summary>The last checkpoint before the first change, and before each vote whose count the changed steps may affect.</summary>
+    private static Checkpoint<Meeting> StartOf(Journal journal, JournalEdit edit)
+    {
+        var same = journal.SameAtStart(edit.Steps);
+        var affected = journal.Steps.Skip(same).Concat(edit.Steps.Skip(same)).Select(step => step.Event switch
+        {
+            BallotCorrected e => e.Vote,
+            VoteCorrected { Why.IsByVoice: true } e => e.Vote,
+            _ => (int?)null,
+        });
+        var first = affected.Append(edit.Declared?.Vote).Min() ?? int.MaxValue;
+        return journal.Checkpoints.All.FindLast(one => one.Steps <= same && one.State.ItsSession!.Votes.LastVote < first)
+            ?? new(0, MeetingDecider.Initial);
+    }
 
     private static bool AreSame(VoteCorrected one, VoteCorrected? other) => other is not null && Kinds.Write(one) == Kinds.Write(other);
 

@@ -1,0 +1,59 @@
+using System.Text.RegularExpressions;
+using static System.FormattableString;
+
+namespace CalCities.Collab.Bench;
+
+/// <summary>What one thing cost.</summary>
+/// <param name="Bytes">What was sent or written.</param>
+/// <param name="FirstWait">How long it took the first time after a start.</param>
+internal sealed record Cost(Usage Usage, long Bytes, TimeSpan FirstWait, string Note);
+
+/// <summary>Something to measure on either hub.</summary>
+internal sealed record Step(string Name, Func<WalkedHub, Task<Cost>> Take);
+
+/// <summary>Every address, command and program command, at a league's size and at ten times that.</summary>
+internal static class Walk
+{
+    public static readonly string[] Parts = ["addresses", "commands", "program"];
+
+    /// <param name="pattern">A regular expression for the rows to measure.</param>
+    public static async Task Measure(string[] parts, string pattern)
+    {
+        var wanted = new Regex(pattern, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout);
+        await using var small = await WalkedHub.Copy(1);
+        await using var large = await WalkedHub.Copy(10);
+        foreach (var part in parts)
+        {
+            await small.Start();
+            var steps = part switch
+            {
+                "addresses" => await Addresses.Find(small),
+                "commands" => Commands.All(),
+                _ => await ProgramRuns.Prepare(small),
+            };
+
+            // Each part begins with nothing in memory, and the program's commands need the database to themselves.
+            await Task.WhenAll(small.Stop(), large.Stop());
+            if (part != "program")
+                await Task.WhenAll(small.Start(), large.Start());
+
+            List<(string Name, Cost Small, Cost Large)> rows = [];
+            foreach (var step in steps.Where(step => wanted.IsMatch(step.Name)))
+                rows.Add((step.Name, await step.Take(small), await step.Take(large)));
+            Print(part, rows);
+        }
+    }
+
+    private static void Print(string part, List<(string Name, Cost Small, Cost Large)> rows)
+    {
+        var table = new Table(Invariant($"{rows.Count} {part}"), "processor, ms", "at 10×", "growth", "KB", "at 10×", "growth",
+            "memory, MB", "at 10×", "first wait, ms", "at 10×", "note");
+        foreach (var (name, one, ten) in rows.OrderByDescending(row => row.Large.Usage.Processor))
+        {
+            table.Row(name, one.Usage.Processor.TotalMilliseconds.Whole(), ten.Usage.Processor.TotalMilliseconds.Whole(),
+                (ten.Usage.Processor / one.Usage.Processor).Ratio(), (one.Bytes / 1e3).Whole(), (ten.Bytes / 1e3).Whole(),
+                one.Bytes == 0 ? "" : ((double)ten.Bytes / one.Bytes).Ratio(), (one.Usage.Memory / 1e6).Whole(),
+                (ten.Usage.Memory / 1e6).Whole(), one.FirstWait.TotalMilliseconds.Whole(), ten.FirstWait.TotalMilliseconds.Whole(), ten.Note);
+        }
+    }
+}
