@@ -25,7 +25,6 @@ return args switch
         await Printed(() => RollCall.Measure(many, looking, 0)),
     ["churn"] => await Printed(Churn.Measure),
     ["committee"] => await Printed(CommitteePages.Measure),
-    ["hold"] => await Printed(Hold.Run),
     ["walk"] => await Printed(() => Walk.Measure(Walk.Parts, "")),
     ["walk", var part] when Walk.Parts.Contains(part) => await Printed(() => Walk.Measure([part], "")),
     ["walk", var part, var pattern] when Walk.Parts.Contains(part) => await Printed(() => Walk.Measure([part], pattern)),

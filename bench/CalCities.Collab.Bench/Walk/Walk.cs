@@ -19,6 +19,8 @@ internal static class Walk
     /// <param name="pattern">A regular expression for the rows to measure.</param>
     public static async Task Measure(string[] parts, string pattern)
     {
+        // The programs that it starts compile each method once, so that no row pays for compiling the rows before it again.
+        Environment.SetEnvironmentVariable("DOTNET_TieredCompilation", "0");
         var wanted = new Regex(pattern, RegexOptions.NonBacktracking, Regex.InfiniteMatchTimeout);
         await using var small = await WalkedHub.Copy(1);
         await using var large = await WalkedHub.Copy(10);
@@ -39,21 +41,40 @@ internal static class Walk
 
             List<(string Name, Cost Small, Cost Large)> rows = [];
             foreach (var step in steps.Where(step => wanted.IsMatch(step.Name)))
-                rows.Add((step.Name, await step.Take(small), await step.Take(large)));
-            Print(part, rows);
+            {
+                rows.Add((step.Name, await Take(step, small), await Take(step, large)));
+                await Console.Error.WriteLineAsync(string.Join(" | ", Cells(rows[^1])));
+            }
+
+            var table = new Table(Invariant($"{rows.Count} {part}"), "processor, ms", "at 10×", "growth", "KB", "at 10×", "growth",
+                "memory, MB", "at 10×", "first wait, ms", "at 10×", "note");
+            foreach (var row in rows.OrderByDescending(row => row.Large.Usage.Processor))
+                table.Row(Cells(row));
         }
     }
 
-    private static void Print(string part, List<(string Name, Cost Small, Cost Large)> rows)
+    /// <summary>A failure counts as the worst, and the walk goes on.</summary>
+    private static async Task<Cost> Take(Step step, WalkedHub hub)
     {
-        var table = new Table(Invariant($"{rows.Count} {part}"), "processor, ms", "at 10×", "growth", "KB", "at 10×", "growth",
-            "memory, MB", "at 10×", "first wait, ms", "at 10×", "note");
-        foreach (var (name, one, ten) in rows.OrderByDescending(row => row.Large.Usage.Processor))
+        try
         {
-            table.Row(name, one.Usage.Processor.TotalMilliseconds.Whole(), ten.Usage.Processor.TotalMilliseconds.Whole(),
-                (ten.Usage.Processor / one.Usage.Processor).Ratio(), (one.Bytes / 1e3).Whole(), (ten.Bytes / 1e3).Whole(),
-                one.Bytes == 0 ? "" : ((double)ten.Bytes / one.Bytes).Ratio(), (one.Usage.Memory / 1e6).Whole(),
-                (ten.Usage.Memory / 1e6).Whole(), one.FirstWait.TotalMilliseconds.Whole(), ten.FirstWait.TotalMilliseconds.Whole(), ten.Note);
+            return await step.Take(hub);
         }
+        catch (Exception failure) when (failure is TimeoutException or InvalidOperationException or HttpRequestException)
+        {
+            return new(new(TimeSpan.FromHours(1), 0), 0, default, $"failed: {failure.Message}");
+        }
+    }
+
+    private static string[] Cells((string Name, Cost Small, Cost Large) row)
+    {
+        var (name, one, ten) = row;
+        return
+        [
+            name, one.Usage.Processor.TotalMilliseconds.Whole(), ten.Usage.Processor.TotalMilliseconds.Whole(),
+            (ten.Usage.Processor / one.Usage.Processor).Ratio(), (one.Bytes / 1e3).Whole(), (ten.Bytes / 1e3).Whole(),
+            one.Bytes == 0 ? "" : ((double)ten.Bytes / one.Bytes).Ratio(), (one.Usage.Memory / 1e6).Whole(),
+            (ten.Usage.Memory / 1e6).Whole(), one.FirstWait.TotalMilliseconds.Whole(), ten.FirstWait.TotalMilliseconds.Whole(), ten.Note,
+        ];
     }
 }

@@ -27,6 +27,8 @@ internal sealed class WalkedHub(int times, DirectoryInfo folder) : IAsyncDisposa
 
     private const int Repeats = 2;
 
+    private static readonly TimeSpan TooSlowToRepeat = TimeSpan.FromSeconds(10);
+
     private readonly Dictionary<MemberId, CookieContainer> cookies = [];
     private readonly Dictionary<MemberId, HttpClient> browsers = [];
     private readonly Dictionary<MemberId, HubClient> clients = [];
@@ -99,6 +101,8 @@ internal sealed class WalkedHub(int times, DirectoryInfo folder) : IAsyncDisposa
     public async Task<Cost> Repeat(Func<Task<Cost>> measure)
     {
         var first = await measure();
+        if (first.Usage.Processor > TooSlowToRepeat)
+            return first;
         List<Cost> later = [];
         for (var round = 0; round < Repeats; round++)
             later.Add(await measure());

@@ -28,23 +28,16 @@ public static class SearchText
     }.SelectMany(row => row.Written.Select(letter => KeyValuePair.Create(letter, row.Plain))).ToFrozenDictionary();
 
     /// <summary>Alphabetical as people read: Ángel before Zoë.</summary>
-    public static IComparer<string?> Alphabetical { get; } =
-        Comparer<string?>.Create((one, other) => string.CompareOrdinal(Of(one), Of(other)));
+    public static IComparer<string?> Alphabetical { get; } = Comparer<string?>.Create(Compare);
 
     /// <summary>A text as it is compared, each word between spaces: "O’Brien, San José" is " obrien san jose ".</summary>
     public static string Of(string? text)
     {
         var words = new StringBuilder(" ");
-        foreach (var letter in (text ?? "").ToLowerInvariant())
-        {
-            if (Plain.TryGetValue(letter, out var plain))
-                words.Append(plain);
-            else if (char.IsLetterOrDigit(letter))
-                words.Append(letter);
-            else if (char.GetUnicodeCategory(letter) is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Format) && words[^1] != ' ')
-                words.Append(' ');
-        }
-        return words[^1] == ' ' ? words.ToString() : words.Append(' ').ToString();
+        var letters = new Letters(text, 0);
+        while (letters.Next() is not Letters.End and var letter)
+            words.Append(letter);
+        return words.ToString();
     }
 
     /// <summary>What stands for a lowercase letter with an accent, and "" for an apostrophe; null for all else.</summary>
@@ -72,4 +65,51 @@ public static class SearchText
             return [word];
         return place == 0 ? [$" {word}"] : [$" {word}", words[place - 1] + word];
     });
+
+    /// <summary>Reads only as far as the texts agree, since sorting compares each of them many times.</summary>
+    private static int Compare(string? one, string? other)
+    {
+        if (one == other)
+            return 0;
+        var afterSameWords = one.AsSpan(0, one.AsSpan().CommonPrefixLength(other)).LastIndexOf(' ') + 1;
+        var these = new Letters(one, afterSameWords);
+        var those = new Letters(other, afterSameWords);
+        while (true)
+        {
+            var (letter, another) = (these.Next(), those.Next());
+            if (letter != another || letter == Letters.End)
+                return letter - another;
+        }
+    }
+
+    /// <summary>The letters of a text as they are compared, with a space after each word.</summary>
+    private struct Letters(string? text, int start)
+    {
+        public const char End = '\0';
+
+        private int place = start;
+        private char last = ' ';
+
+        /// <summary>What is left of a letter that is written as two.</summary>
+        private string rest = "";
+
+        public char Next()
+        {
+            while (rest.Length == 0 && place < text?.Length)
+            {
+                var letter = char.ToLowerInvariant(text[place++]);
+                if (!char.IsAsciiLetterOrDigit(letter) && Plain.TryGetValue(letter, out var plain))
+                    rest = plain;
+                else if (char.IsLetterOrDigit(letter))
+                    return last = letter;
+                else if (char.GetUnicodeCategory(letter) is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Format) && last != ' ')
+                    return last = ' ';
+            }
+
+            if (rest.Length == 0)
+                return last == ' ' ? End : last = ' ';
+            (last, rest) = (rest[0], rest[1..]);
+            return last;
+        }
+    }
 }

@@ -171,13 +171,10 @@ public sealed class ThreadQueries(IHubDatabase database)
     public Task<ImmutableDictionary<MemberId, string>> Names(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default) =>
         members.Count == 0 ? Task.FromResult(ImmutableDictionary<MemberId, string>.Empty) : database.Read(async connection =>
         {
-            var asked = members.Distinct().Take(MaxNames).ToArray();
-            var parameters = new DynamicParameters();
-            foreach (var (i, member) in asked.Index())
-                parameters.Add($"m{i}", member.Value);
+            var ids = members.Distinct().Take(MaxNames).Select(member => member.Value).ToArray();
             var rows = await connection.QueryAsync<(string Member, string? Name, string Office, string? City)>(new CommandDefinition(
-                $"select member, name, office, city from members_list where member in ({string.Join(", ", Enumerable.Range(0, asked.Length).Select(i => $"@m{i}"))})",
-                parameters, cancellationToken: cancel));
+                $"select member, name, office, city from members_list where {Dialect.Among(database.IsPostgres, "member", "@ids")}",
+                new { ids }, cancellationToken: cancel));
             return rows.ToImmutableDictionary(row => new MemberId(row.Member), row => NameOf(row.Name, row.Office, row.City));
         }, cancel);
 

@@ -10,17 +10,11 @@ public sealed class ListedBillQueries(IHubDatabase database)
 {
     private const string Select = "select bill, subject, authors from bills";
 
-    /// <summary>Parameters of one statement.</summary>
-    private const int AtOnce = 500;
-
     /// <summary>The bills of every kind and session that have one of these numbers now.</summary>
     public async Task<ImmutableArray<BillOutline>> WithNumbers(IEnumerable<int> numbers, CancellationToken cancel = default)
     {
-        List<BillOutline> found = [];
-        var sql = $"{Select} where {Dialect.Among(database.IsPostgres, "number", "@some")} and state <> {BillQueries.Renumbered}";
-        foreach (var some in numbers.Distinct().Chunk(AtOnce))
-            found.AddRange(await Read(sql, new { some }, cancel));
-        return [.. found];
+        var sql = $"{Select} where {Dialect.Among(database.IsPostgres, "number", "@asked")} and state <> {BillQueries.Renumbered}";
+        return [.. await Read(sql, new { asked = numbers.ToArray() }, cancel)];
     }
 
     public async Task<ImmutableArray<BillOutline>> OfSession(string years, CancellationToken cancel = default) =>

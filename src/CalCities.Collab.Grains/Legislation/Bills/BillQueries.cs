@@ -129,9 +129,6 @@ public sealed class BillQueries(IHubDatabase database)
     internal const string IsOfSession =
         "((bill >= @years and bill < @years || 'A') or bill in (select bill from bills where state = @UnderWay))";
 
-    /// <summary>Parameters of one statement.</summary>
-    private const int AtOnce = 900;
-
     private readonly SearchQueries searches = new(database);
 
     /// <summary>A condition on a column "bill": it isn't among @recent, the bills of <see cref="RecentResults"/>.</summary>
@@ -194,14 +191,9 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>These bills, in the order of their numbers; those that the hub doesn't know are left out.</summary>
     public async Task<ImmutableArray<BillRow>> Named(IReadOnlyCollection<BillId> ids, CancellationToken cancel = default)
     {
-        List<Row> rows = [];
-        foreach (var some in ids.Select(id => id.Value).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-        {
-            var query = new CommandDefinition(
-                $"{Select} where {Dialect.Among(database.IsPostgres, "bill", "@some")}", new { some }, cancellationToken: cancel);
-            rows.AddRange(await database.Read(connection => connection.QueryAsync<Row>(query), cancel));
-        }
-
+        var query = new CommandDefinition($"{Select} where {Dialect.Among(database.IsPostgres, "bill", "@asked")}",
+            new { asked = ids.Select(id => id.Value).ToArray() }, cancellationToken: cancel);
+        var rows = await database.Read(connection => connection.QueryAsync<Row>(query), cancel);
         return
         [
             .. rows.OrderByDescending(row => row.Years, StringComparer.Ordinal).ThenBy(row => row.Measure, StringComparer.Ordinal)

@@ -48,7 +48,9 @@ internal sealed class HearingListReader(DbConnection connection, CancellationTok
             letters = HearingIndex.Letters,
             limit = MaxRows,
         });
-        var hearings = await Hearings(filter.Hearings, values);
+        var hearings = (await Hearings(filter.Hearings, values)).ToList();
+        if (hearings.Count == 0)
+            return new([]);
         var bills = (await Bills(filter.Bills, values)).ToLookup(row => row.Hearing, row => row.ToBillRow(), StringComparer.Ordinal);
         var rules = await LetterRules();
         return new([.. hearings.Select(row => row.ToHearingRow(rules, [.. bills[row.Id]]))]);

@@ -8,8 +8,8 @@ namespace CalCities.Collab.Accounts;
 /// <inheritdoc cref="IAccountBook"/>
 internal sealed class AccountBook(IHubDatabase database) : IAccountBook
 {
-    /// <summary>Fewer than either database takes parameters.</summary>
-    private const int AtOnce = 1_000;
+    /// <summary>Posts and ballots wait while rows are deleted.</summary>
+    private const int DeletedAtOnce = 1_000;
 
     /// <summary>Posts and ballots wait while accounts are written, and SQLite binds a statement's parameters in quadratic time.</summary>
     private const int WrittenAtOnce = 20;
@@ -52,11 +52,8 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
 
     public async Task<ImmutableDictionary<MemberId, string>> EmailsOf(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
     {
-        var found = ImmutableDictionary.CreateBuilder<MemberId, string>();
-        foreach (var some in members.Select(member => member.Value).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var (id, email) in await With("id", some, cancel))
-                found[new MemberId(id)] = email;
-        return found.ToImmutable();
+        var found = await With("id", [.. members.Select(member => member.Value)], cancel);
+        return found.ToImmutableDictionary(row => new MemberId(row.Id), row => row.Email);
     }
 
     public async Task Save(IReadOnlyCollection<(MemberId Member, string Email)> accounts, CancellationToken cancel = default)
@@ -94,9 +91,8 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
     {
         var key = await KeyForIds(cancel);
         var select = $"select stream from events where version = 1 and {Dialect.Among(database.IsPostgres, "stream", "@streams")}";
-        HashSet<string> joined = new(StringComparer.Ordinal);
-        foreach (var streams in emails.Select(email => MemberId.OfEmail(IdKey.Unkeyed, email, others).Stream.ToString()).Chunk(AtOnce))
-            joined.UnionWith(await database.Read(connection => connection.QueryAsync<string>(select, new { streams }), cancel));
+        string[] streams = [.. emails.Select(email => MemberId.OfEmail(IdKey.Unkeyed, email, others).Stream.ToString())];
+        var joined = (await database.Read(db => db.QueryAsync<string>(select, new { streams }), cancel)).ToHashSet(StringComparer.Ordinal);
         return emails.ToDictionary(email => email, IdOf, StringComparer.Ordinal);
 
         MemberId IdOf(string email)
@@ -114,9 +110,8 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
     private async Task<Dictionary<string, MemberId>> HoldersOf(IEnumerable<string> emails, CancellationToken cancel)
     {
         Dictionary<string, MemberId> found = new(StringComparer.OrdinalIgnoreCase);
-        foreach (var some in emails.Select(Normalized).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var (id, email) in await With("normalized_email", some, cancel))
-                found[email] = new MemberId(id);
+        foreach (var (id, email) in await With("normalized_email", [.. emails.Select(Normalized)], cancel))
+            found[email] = new MemberId(id);
         return found;
     }
 
@@ -144,7 +139,7 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
     private async Task Delete(string table, string column, IReadOnlyCollection<MemberId> members, CancellationToken cancel)
     {
         var delete = $"delete from {table} where {Dialect.Among(database.IsPostgres, column, "@ids")}";
-        foreach (var ids in members.Select(member => member.Value).Chunk(AtOnce))
+        foreach (var ids in members.Select(member => member.Value).Chunk(DeletedAtOnce))
             await database.Write((connection, transaction) => connection.ExecuteAsync(delete, new { ids }, transaction), cancel);
     }
 
@@ -152,8 +147,7 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
     {
         // First nobody has an address, so that two who change theirs for each other's don't meet.
         var forget = $"update accounts set normalized_email = null where {Dialect.Among(database.IsPostgres, "id", "@ids")}";
-        foreach (var ids in all.Select(account => account.Member.Value).Chunk(WrittenAtOnce))
-            await connection.ExecuteAsync(forget, new { ids }, transaction);
+        await connection.ExecuteAsync(forget, new { ids = all.Select(account => account.Member.Value).ToArray() }, transaction);
         foreach (var some in all.Chunk(WrittenAtOnce))
             await Insert(connection, transaction, some);
     }

@@ -69,7 +69,7 @@ public sealed class AccountDirectory
         return [.. ids.Select(id => new MemberId(id))];
     }
 
-    /// <summary>Those of these people whom the hub knows; at most some hundred at a time.</summary>
+    /// <summary>Those of these people whom the hub knows.</summary>
     public Task<ImmutableArray<AccountRow>> Of(IEnumerable<MemberId> members, CancellationToken cancel = default) =>
         Rows([.. members.Select(member => member.Value)], cancel);
 

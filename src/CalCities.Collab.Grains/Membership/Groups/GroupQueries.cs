@@ -48,9 +48,6 @@ public sealed class GroupQueries(IHubDatabase database)
     /// <summary>Told when any group is founded, renamed or has ended.</summary>
     public const string TopicOfAll = "groups/all";
 
-    /// <summary>People asked for at once: what one statement names (a body has 5,000 seats at most).</summary>
-    private const int MaxNamed = 500;
-
     /// <summary>The policy committees, which are the areas that bills are sorted into.</summary>
     public async Task<ImmutableArray<GroupRow>> Areas() => (await All()).RemoveAll(group => group.Kind != GroupKind.PolicyCommittee);
 
@@ -97,17 +94,13 @@ public sealed class GroupQueries(IHubDatabase database)
     /// <summary>The same of any seats, by member.</summary>
     public async Task<ImmutableArray<RosterRow>> Roster(IReadOnlyDictionary<string, Held> seats, CancellationToken cancel = default)
     {
-        List<RosterRow> found = [];
-        foreach (var members in seats.Keys.Chunk(MaxNamed))
-        {
-            var (list, parameters) = Named(members);
-            found.AddRange((await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
-                $"select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home "
-                + $"from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
-                .Select(row => RowOf(row, seats[row.Member])));
-        }
-
-        return InOrder(found);
+        var query = new CommandDefinition(
+            $"""
+            select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home
+            from members_list where {Dialect.Among(database.IsPostgres, "member", "@ids")}
+            """, new { ids = seats.Keys.ToArray() }, cancellationToken: cancel);
+        var rows = await database.Read(connection => connection.QueryAsync<Row>(query), cancel);
+        return InOrder(rows.Select(row => RowOf(row, seats[row.Member])));
     }
 
     private static ImmutableArray<RosterRow> InOrder(IEnumerable<RosterRow> rows) =>
@@ -117,33 +110,19 @@ public sealed class GroupQueries(IHubDatabase database)
             .ThenBy(row => row.Member.Value, StringComparer.Ordinal),
     ];
 
-    /// <summary>The seats of some people in groups that have not ended, by the group's name; of the first 500 of them.</summary>
+    /// <summary>The seats of some people in groups that have not ended, by the group's name.</summary>
     public async Task<ImmutableArray<SeatRow>> SeatsOf(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
     {
         if (members.Count == 0)
             return [];
-        var (list, parameters) = Named(members.Take(MaxNamed).Select(member => member.Value));
+        var parameters = new { ids = members.Select(member => member.Value).ToArray() };
         var rows = await database.Read(connection => connection.QueryAsync<(string Member, string Slug, string Name, long Role, string? By)>(new CommandDefinition(
             $"""
             select s.member, s.group_slug, g.name, cast(s.role as bigint), s.appointer
             from seats_list s join groups_list g on g.slug = s.group_slug
-            where s.member in ({list}) order by g.name
+            where {Dialect.Among(database.IsPostgres, "s.member", "@ids")} order by g.name
             """, parameters, cancellationToken: cancel)), cancel);
         return [.. rows.Select(row => new SeatRow(new(row.Member), new(row.Slug), row.Name, (Role)row.Role, row.By is null ? null : new Appointer(row.By)))];
-    }
-
-    // One parameter an id: a list as one parameter is spelt differently by the two dialects.
-    private static (string List, DynamicParameters Parameters) Named(IEnumerable<string> ids)
-    {
-        var parameters = new DynamicParameters();
-        List<string> names = [];
-        foreach (var (i, id) in ids.Index())
-        {
-            parameters.Add($"m{i}", id);
-            names.Add($"@m{i}");
-        }
-
-        return (string.Join(", ", names), parameters);
     }
 
     private static RosterRow RowOf(Row row, Held held) => new(new(row.Member), row.Office, row.City, held.Role)

@@ -46,14 +46,12 @@ public sealed class MemberQueries(IHubDatabase database)
             $"{Select} where duty = @duty and suspended = 0", new { duty = (int)Duty.Staff }, cancellationToken: cancel)))), cancel);
 
     /// <summary>Those of these people who have an account.</summary>
-    public Task<ImmutableDictionary<MemberId, MemberRow>> Named(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default) => database.Read(async connection =>
+    public Task<ImmutableDictionary<MemberId, MemberRow>> Named(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
     {
-        var found = ImmutableDictionary.CreateBuilder<MemberId, MemberRow>();
-        foreach (var some in members.Select(member => member.Value).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var row in Rows(await connection.QueryAsync<Row>(new CommandDefinition($"{Select} where {Dialect.Among(database.IsPostgres, "member", "@some")}", new { some }, cancellationToken: cancel))))
-                found[row.Member] = row;
-        return found.ToImmutable();
-    }, cancel);
+        var query = new CommandDefinition($"{Select} where {Dialect.Among(database.IsPostgres, "member", "@asked")}",
+            new { asked = members.Select(member => member.Value).ToArray() }, cancellationToken: cancel);
+        return database.Read(async db => Rows(await db.QueryAsync<Row>(query)).ToImmutableDictionary(row => row.Member), cancel);
+    }
 
     /// <summary>All who have an account, for an export.</summary>
     public Task<ImmutableDictionary<MemberId, MemberRow>> Everyone(CancellationToken cancel = default) => database.Read(async connection =>
@@ -67,9 +65,6 @@ public sealed class MemberQueries(IHubDatabase database)
         return ByOffice(rows.RemoveAll(row => row.Home is not { } city || !CouncilOffices.Includes(row.Office, city)))
             .OrderBy(row => row.City, SearchText.Alphabetical).ToImmutableArray();
     }, cancel);
-
-    /// <summary>Fewer than either database takes parameters.</summary>
-    private const int AtOnce = 900;
 
     private const string Select = "select member as Member, name as Name, office as Office, city as City, duty as Duty, body as Body, suspended as Suspended, city_slug as Home from members_list";
 

@@ -3,7 +3,7 @@ using CalCities.Collab.Cities;
 namespace CalCities.Collab.Members;
 
 /// <summary>A city with its people; without a city, those who belong to none that the hub knows.</summary>
-internal sealed record DirectoryRow(CityRow? City, string Region, MemberRow[] People)
+internal sealed record DirectoryRow(CityRow? City, string Region, IEnumerable<MemberRow> People)
 {
     public string NameOf(MemberRow person) => (City is null ? person : person with { City = null }).DisplayName;
 }
@@ -25,9 +25,12 @@ internal sealed class LeagueDirectory(
             var division = divisions.GetValueOrDefault(city?.Division.Value ?? "");
             var region = city is null ? "" : $"{city.County} County{(division is null ? "" : $" · {division}")}";
             var matches = city is not null && SearchText.Holds($"{city.Name} {city.City} {region}", words);
-            var found = people[city?.City].Where(person => matches || SearchText.Holds(person.DisplayName, words))
-                .OrderBy(person => person.DisplayName, SearchText.Alphabetical).ToArray();
-            return matches || found.Length > 0 ? new(city, region, found) : null;
+            var found = people[city?.City].Where(person => matches || SearchText.Holds(person.DisplayName, words)).ToList();
+
+            // Only the rows that are shown get sorted.
+            return matches || found.Count > 0
+                ? new(city, region, found.OrderBy(person => person.DisplayName, SearchText.Alphabetical))
+                : null;
         }
     }
 }

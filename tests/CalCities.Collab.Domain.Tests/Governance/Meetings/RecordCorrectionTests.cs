@@ -61,6 +61,19 @@ public sealed class RecordCorrectionTests
     }
 
     [Fact]
+    public void An_undo_folds_nothing_again_that_came_before_the_last_closed_vote()
+    {
+        var before = Over.View();
+
+        var undone = Over.Do(Chair, new Undo(before.LastStep!.Line));
+
+        var after = undone.Log.Skip(Over.Log.Length).Aggregate(before, MeetingView.Fold);
+        Assert.True(after.IsSitting);
+        Assert.Same(before.Session!.Results[0], after.Session!.Results[0]);
+        Assert.Same(before.Ballots[1], after.Ballots[1]);
+    }
+
+    [Fact]
     public void A_corrected_result_that_is_corrected_again_says_so()
     {
         var twice = Corrected(Corrected(Over, CalWasAbsent), new RecordCorrection.Ballot(1, Ana.Member, Choice.Abstain));

@@ -19,7 +19,7 @@ public sealed record RollMoves(long Line, ImmutableArray<Sitter> Alternates, Imm
 
     public static RollMoves None { get; } = new(0, [], []);
 
-    /// <summary>The journal is read again only when the seats have changed, which a correction also does.</summary>
+    /// <summary>The journal is read again only when the seats have changed, as they do with every step that it looks for.</summary>
     internal static RollMoves In(Meeting meeting) =>
         meeting.ItsSession?.Roll is { Seats.IsEmpty: false } roll ? Known.Get(roll.Seats, _ => Read(roll, meeting.Journal)) : None;
 

@@ -9,11 +9,13 @@ namespace CalCities.Collab.Meetings;
 /// <param name="LastMotion">The highest number given so far. A late second or ballot must not reach another motion or vote.</param>
 public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int LastMotion, int LastVote)
 {
+    private static readonly Memo<ImmutableList<Recorded<MeetingEvent>>, ILookup<long, Recorded<MeetingEvent>>> Lines = new(1);
+
     public static Journal Empty { get; } = new([], 0, 0);
 
     internal Checkpoints<Meeting> Checkpoints { get; init; } = Checkpoints<Meeting>.None;
 
-    public Recorded<MeetingEvent>? At(long line) => StepAt(Steps, line);
+    public Recorded<MeetingEvent>? At(long line) => StepAt(Lines.Get(Steps, steps => steps.ToLookup(step => step.Version))[line], line);
 
     /// <summary>The step that a line is named for.</summary>
     internal static Recorded<MeetingEvent>? StepAt(IEnumerable<Recorded<MeetingEvent>> steps, long line) =>
