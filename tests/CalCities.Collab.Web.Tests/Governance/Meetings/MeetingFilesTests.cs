@@ -181,7 +181,7 @@ public sealed partial class MeetingFilesTests(OneHost one) : IClassFixture<OneHo
             Assert.Contains("Quorum: ____ of 4 present, 2 needed.", sheet, StringComparison.Ordinal);
             foreach (var name in voters)
                 Assert.Contains($">{name}</th>", sheet, StringComparison.Ordinal);
-            Assert.Equal(24, sheet.Split("class=\"tick\"").Length - 1);
+            Assert.Equal(24, sheet.Split("</tbody>")[0].Split("<td").Length - 1);
             Assert.DoesNotContain("Reader", sheet, StringComparison.Ordinal);   // a follower votes on nothing
         });
         Assert.True(page.IndexOf("Mayor, Davis", StringComparison.Ordinal) < page.IndexOf("Mayor, Colusa", StringComparison.Ordinal));   // the chair first, then by city

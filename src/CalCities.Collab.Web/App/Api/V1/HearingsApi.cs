@@ -81,7 +81,7 @@ public sealed record HeardBillAnswer(
     string Bill, string Number, int? Item,
     [property: Description("\"Set\", \"Postponed\", \"Cancelled\", \"Moved\" or \"Gone\".")] string Standing,
     DateOnly? MovedTo, IReadOnlyList<ReportAnswer> Reports,
-    [property: Description("The Legislature's deciding roll call, once it is published. Passed is said of its motion.")]
+    [property: Description("The Legislature's deciding roll call, once it is published. Passed says whether its motion passed.")]
     OfficialRollAnswer? Official,
     HearingOutcomeAnswer? Outcome);
 
