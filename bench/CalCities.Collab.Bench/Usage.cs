@@ -3,7 +3,7 @@ using System.Globalization;
 namespace CalCities.Collab.Bench;
 
 /// <summary>What a program has spent, as its <see cref="UsageReport"/> tells it.</summary>
-internal readonly record struct Usage(TimeSpan Processor, long Memory)
+internal sealed record Usage(TimeSpan Processor, long Memory)
 {
     public static Usage operator -(Usage after, Usage before) => new(after.Processor - before.Processor, after.Memory - before.Memory);
 

@@ -106,7 +106,7 @@ internal static class Addresses
     }
 
     private static Step Visit(MemberId who, string address, bool isLive) =>
-        new($"`{address}`, {who}", hub => hub.Repeat(() => isLive ? OpenLive(hub, who, address) : Get(hub, who, address)));
+        new($"`{address}`, {who}", hub => WalkedHub.Repeat(() => isLive ? OpenLive(hub, who, address) : Get(hub, who, address)));
 
     private static Task<Cost> Get(WalkedHub hub, MemberId who, string address) =>
         hub.Once(() => Size(hub.Get(who, address)));
@@ -130,7 +130,7 @@ internal static class Addresses
     {
         using var page = await hub.Read(AgedLeague.Member, "/me/feeds");
         var calendar = new Uri(page.QuerySelector("input[value*='/feeds/']")!.GetAttribute("value")!);
-        return await hub.Repeat(() => Get(hub, WalkedHub.Nobody, $"/feeds/{calendar.Segments[2]}{feed}"));
+        return await WalkedHub.Repeat(() => Get(hub, WalkedHub.Nobody, $"/feeds/{calendar.Segments[2]}{feed}"));
     });
 
     /// <summary>Submits a page's form for a download, as it stands.</summary>
@@ -140,7 +140,7 @@ internal static class Addresses
         var fields = page.Forms.First(form => form.GetAttribute("action") == action).Elements.OfType<IHtmlInputElement>()
             .Where(input => input.Name is not null && (input.Type is not ("checkbox" or "radio") || input.IsChecked));
         using var body = new FormUrlEncodedContent([.. fields.Select(input => KeyValuePair.Create(input.Name!, input.Value))]);
-        return await hub.Repeat(() => hub.Once(() => Size(hub.Browser(who).PostAsync(new Uri(hub.Host.Address, action), body))));
+        return await WalkedHub.Repeat(() => hub.Once(() => Size(hub.Browser(who).PostAsync(new Uri(hub.Host.Address, action), body))));
     });
 
     private static async Task<(long Bytes, string Note)> Size(Task<HttpResponseMessage> asked)

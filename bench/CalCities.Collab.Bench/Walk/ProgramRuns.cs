@@ -41,6 +41,7 @@ internal static class ProgramRuns
         using var process = Process.Start(new ProcessStartInfo(command[0], [.. command[1..], .. own[false], .. settings, .. own[true]])
         {
             WorkingDirectory = hub.Folder,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             Environment = { ["DOTNET_STARTUP_HOOKS"] = typeof(StartupHook).Assembly.Location, [UsageReport.FileSetting] = report },
         })!;

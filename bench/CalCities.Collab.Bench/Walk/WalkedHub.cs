@@ -44,7 +44,7 @@ internal sealed class WalkedHub(int times, DirectoryInfo folder) : IAsyncDisposa
     public MeasuredHost Host => host ?? throw new InvalidOperationException("The host is not running.");
 
     /// <summary>The stream with the most events, by its type.</summary>
-    public Dictionary<string, StreamId> LongestStreams { get; private set; } = [];
+    public Dictionary<string, StreamId> LongestStreams { get; private set; } = new(StringComparer.Ordinal);
 
     public static async Task<WalkedHub> Copy(int times)
     {
@@ -98,7 +98,7 @@ internal sealed class WalkedHub(int times, DirectoryInfo folder) : IAsyncDisposa
     }
 
     /// <summary>Does it once after the start, and then twice more, of which the cheaper counts.</summary>
-    public async Task<Cost> Repeat(Func<Task<Cost>> measure)
+    public static async Task<Cost> Repeat(Func<Task<Cost>> measure)
     {
         var first = await measure();
         if (first.Usage.Processor > TooSlowToRepeat)

@@ -31,7 +31,6 @@ public sealed partial class MeetingPage : LiveComponent
     /// <summary>A tab can be closed while the keyboard is still in the notes for the minutes.</summary>
     public override async ValueTask DisposeAsync()
     {
-        GC.SuppressFinalize(this);
         try
         {
             if (model is { Notes.IsUnsaved: true })

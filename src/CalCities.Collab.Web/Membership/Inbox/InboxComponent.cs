@@ -54,7 +54,6 @@ public abstract class InboxComponent : LiveComponent
 
     public override async ValueTask DisposeAsync()
     {
-        GC.SuppressFinalize(this);
         marks?.Dispose();
         await base.DisposeAsync();
     }

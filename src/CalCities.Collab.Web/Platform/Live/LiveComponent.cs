@@ -161,7 +161,6 @@ public abstract class LiveComponent : ScriptComponent
 
     public override async ValueTask DisposeAsync()
     {
-        GC.SuppressFinalize(this);
         if (Gone.IsCancellationRequested)
             return;
         Line.Changed -= OnConnectionChanged;

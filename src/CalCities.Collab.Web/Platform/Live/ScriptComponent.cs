@@ -27,7 +27,6 @@ public abstract class ScriptComponent : ReadingComponent
 
     public override async ValueTask DisposeAsync()
     {
-        GC.SuppressFinalize(this);
         await base.DisposeAsync();
         await StopScript();
         self?.Dispose();

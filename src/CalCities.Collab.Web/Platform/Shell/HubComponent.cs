@@ -35,7 +35,6 @@ public abstract class HubComponent : ComponentBase, IHandleEvent, IHandleAfterRe
 
     public virtual ValueTask DisposeAsync()
     {
-        GC.SuppressFinalize(this);
         HasLeftPage = true;
         return ValueTask.CompletedTask;
     }
