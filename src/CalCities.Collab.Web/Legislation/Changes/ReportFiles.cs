@@ -23,7 +23,7 @@ internal static class ReportFiles
                 var viewer = await http.Viewer();
                 var (list, problem) = await CouncilReport.BillsOf(asked, viewer, http);
                 if (list is null || viewer is null)
-                    return new RefusalResult(problem!, StatusCodes.Status404NotFound);
+                    return new RefusalResult(problem ?? CouncilReport.NoSuchList, StatusCodes.Status404NotFound);
                 if (asked.Wrong is { } wrong)
                     return new RefusalResult(wrong, StatusCodes.Status400BadRequest);
                 var bytes = write((await CouncilReport.Of(list, asked, viewer, today, http)).Fitted(press.Fonts), press);
