@@ -61,7 +61,6 @@ internal sealed class Churn(MeasuredHost host, List<CookieContainer> members)
         {
             var session = HubSession.With(host.Address, members[i % members.Count]);
             var http = new HttpClient(new HttpClientHandler { CookieContainer = session.Cookies });
-            http.DefaultRequestHeaders.Add("Origin", host.Address.GetLeftPart(UriPartial.Authority));
             pages[i] = (await LivePage.Open(host.Address, session, http, Paths[i * Paths.Length / PagesAtOnce], Complete), http);
         });
         await Task.Delay(Settling);

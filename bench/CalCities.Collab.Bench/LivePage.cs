@@ -104,6 +104,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
     public async Task Close(Uri host, HttpClient http)
     {
         using var form = new FormUrlEncodedContent([new("circuitId", (string?)await started.Task.WaitAsync(Limit))]);
+        form.Headers.Add("Origin", host.GetLeftPart(UriPartial.Authority));
         using var answer = (await http.PostAsync(new Uri(host, "/_blazor/disconnect"), form)).EnsureSuccessStatusCode();
         await DisposeAsync();
     }

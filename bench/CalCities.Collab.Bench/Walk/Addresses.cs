@@ -41,7 +41,7 @@ internal static class Addresses
         "/bills/202520260AB306/compare/99/98", "/bills/202520260AB1018/analyses/1", "/bills/202520260AB1018/changes",
         "/codes", "/year", "/admin/audit", "/admin/check", "/cities/adelanto/record", $"/letters/{Bill}/write", "/help/pictures/today.png",
         $"/meetings/{Committee}/calendar.ics", "/meetings/eq-next/packet",
-        "/error", "/ledger/key", "/api/reference/", "/demo/phone/rt-last", "/hearings/week.pdf", "/hearings/week.docx",
+        "/error", "/not-found", "/ledger/key", "/api/reference/", "/demo/phone/rt-last", "/hearings/week.pdf", "/hearings/week.docx",
         "/signin/link/expired", "/first/expired", "/invitation/expired", "/rsvp/expired", "/email/answer/expired", "/email/confirm/expired",
         "/inbox/stopping/expired", "/briefings/water-targets/calendar.ics", "/elections/latino-officers/ballots.blt",
         "/hearings/CX05-2026-03-11/note/202520260SB594", "/hearings/CX05-2026-03-11/call/202520260SB594", "/threads/sb594-landfills",
@@ -120,7 +120,7 @@ internal static class Addresses
             page = await LivePage.Open(hub.Host.Address, hub.Session(who), hub.Browser(who), address, text: "");
             return (page.HtmlBytes, "live");
         }, CircuitQuiet);
-        await page!.DisposeAsync();
+        await page!.Close(hub.Host.Address, hub.Browser(who));
         await hub.Host.Idle(WalkedHub.Quiet);
         return cost with { Bytes = cost.Bytes + page.Bytes };
     }

@@ -73,7 +73,7 @@ internal static class Commands
         async Task<ILookup<string, Cost>> Play(WalkedHub hub)
         {
             var chair = SizedLeague.Chair;
-            await using var open = await LivePage.Open(hub.Host.Address, hub.Session(chair), hub.Browser(chair), page, text: "");
+            var open = await LivePage.Open(hub.Host.Address, hub.Session(chair), hub.Browser(chair), page, text: "");
             List<(string Kind, Cost Cost)> costs = [];
             for (var round = 1; round <= Rounds; round++)
             {
@@ -87,6 +87,7 @@ internal static class Commands
                 });
             }
 
+            await open.Close(hub.Host.Address, hub.Browser(chair));
             return costs.ToLookup(one => one.Kind, one => one.Cost, StringComparer.Ordinal);
         }
     }

@@ -25,7 +25,8 @@ internal sealed class PdfFonts(PdfOutput output)
         var bounds = glyphs.Starts.Select(start => (int)start).Append(glyphs.Text.Length).Distinct().Order().ToList();
         for (int first = 0, end; first < glyphs.Ids.Length; first = end)
         {
-            end = first + glyphs.Starts.Skip(first).TakeWhile(start => start == glyphs.Starts[first]).Count();
+            var ofLetter = glyphs.Starts.AsSpan(first).IndexOfAnyExcept(glyphs.Starts[first]);
+            end = ofLetter < 0 ? glyphs.Ids.Length : first + ofLetter;
             var from = (int)glyphs.Starts[first];
             var letters = Encoding.UTF8.GetString(glyphs.Text.AsSpan(from..bounds[bounds.BinarySearch(from) + 1]))
                 .Replace('\uFEFF', '\u2060');   // PDF/UA allows only the newer of these two word joiners.
@@ -40,7 +41,7 @@ internal sealed class PdfFonts(PdfOutput output)
                 if (pen is null || Math.Abs(place.X - pen.Value) > Tolerance || place.Y != 0)
                     Put($"1 0 0 1 {Points(x + place.X * size)} {Points(y + place.Y * size)} Tm");
                 font.Letters.TryAdd(id, letters);
-                run.Append(Hex(id));
+                run.Append(CultureInfo.InvariantCulture, $"{id:X4}");
                 pen = place.Y == 0 ? place.X + glyphs.Face.WidthOf(id) : null;
             }
 
@@ -68,7 +69,7 @@ internal sealed class PdfFonts(PdfOutput output)
 
     private static string LettersOf(Used font)
     {
-        var lists = font.Letters.Chunk(MaxInList).Select(some =>
+        var lists = font.Letters.OrderBy(one => one.Key).Chunk(MaxInList).Select(some =>
             $"{Numbers(some.Length)} beginbfchar\n"
             + string.Concat(some.Select(one => $"<{Hex(one.Key)}> {Bytes(Encoding.BigEndianUnicode.GetBytes(one.Value))}\n"))
             + "endbfchar\n");
@@ -91,7 +92,7 @@ internal sealed class PdfFonts(PdfOutput output)
         // Readers need these measures only to replace a font that isn't embedded.
         var about = output.Write($"<</Type /FontDescriptor /FontName {name} /Flags 4 /FontBBox [-1000 -500 2000 1250] /ItalicAngle 0 "
             + $"/Ascent 928 /Descent -236 /CapHeight 729 /StemV 80 {embedded}>>");
-        var widths = font.Letters.Keys.Select(glyph => $"{Numbers(glyph)} [{Points(1000 * face.WidthOf(glyph))}]");
+        var widths = font.Letters.Keys.Order().Select(glyph => $"{Numbers(glyph)} [{Points(1000 * face.WidthOf(glyph))}]");
         var byNumber = output.Write($"<</Type /Font /Subtype {(isTrueType ? "/CIDFontType2 /CIDToGIDMap /Identity" : "/CIDFontType0")} "
             + $"/BaseFont {name} /CIDSystemInfo <</Registry (Adobe) /Ordering (Identity) /Supplement 0>> "
             + $"/FontDescriptor {Reference(about)} /W [{string.Join(' ', widths)}]>>");
@@ -101,5 +102,5 @@ internal sealed class PdfFonts(PdfOutput output)
     }
 
     /// <summary>Letters: what each glyph stood for when it was first drawn.</summary>
-    private sealed record Used(int Number, SortedDictionary<ushort, string> Letters);
+    private sealed record Used(int Number, Dictionary<ushort, string> Letters);
 }

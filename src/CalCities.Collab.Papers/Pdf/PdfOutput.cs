@@ -27,7 +27,9 @@ public sealed class PdfOutput
 
     /// <summary>Numbers as a PDF has them: with a point, and without an exponent.</summary>
     public static string Numbers(params double[] numbers) =>
-        string.Join(' ', numbers.Select(number => number.ToString("0.#########", CultureInfo.InvariantCulture)));
+        string.Join(' ', numbers.Select(number => double.IsInteger(number)
+            ? ((long)number).ToString(CultureInfo.InvariantCulture)
+            : number.ToString("0.#########", CultureInfo.InvariantCulture)));
 
     public static string Reference(int number) => $"{Numbers(number)} 0 R";
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Numerics;
 using System.Text;
@@ -17,6 +18,11 @@ internal sealed class PaperFace
     private readonly Face face;
     private readonly Font shaper;
     private readonly float unit;
+
+    /// <summary>Asking HarfBuzz for each letter of a long paper took a third of its time.</summary>
+    private readonly ConcurrentDictionary<ushort, float> widths = new();
+
+    private readonly ConcurrentDictionary<Rune, bool> hasLetter = new();
 
     private PaperFace(Face face, string name)
     {
@@ -46,9 +52,11 @@ internal sealed class PaperFace
     public byte[] CutTo(IEnumerable<ushort> glyphs) => FontSubset.Of(face, glyphs);
 
     /// <summary>At size 1.</summary>
-    public float WidthOf(ushort glyph) => shaper.GetHorizontalGlyphAdvance(glyph) * unit;
+    public float WidthOf(ushort glyph) =>
+        widths.GetOrAdd(glyph, static (id, self) => self.shaper.GetHorizontalGlyphAdvance(id) * self.unit, this);
 
-    public bool Has(string letters) => letters.EnumerateRunes().All(letter => IsUnseen(letter) || shaper.TryGetGlyph(letter.Value, out _));
+    public bool Has(string letters) => letters.EnumerateRunes().All(letter =>
+        hasLetter.GetOrAdd(letter, static (one, font) => IsUnseen(one) || font.TryGetGlyph(one.Value, out _), shaper));
 
     /// <summary>A stretch of a line in this face, at size 1. The rest of the line tells letters at its edges whether to join.</summary>
     public Glyphs Shape(string line, Stretch stretch)

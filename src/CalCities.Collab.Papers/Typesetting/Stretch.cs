@@ -15,6 +15,8 @@ internal readonly record struct Stretch(int Start, int Length, Script Script, bo
     /// </summary>
     public static List<Stretch> Of(string line)
     {
+        if (line.Length > 0 && !line.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+            return [new(0, line.Length, line.Any(char.IsAsciiLetter) ? Script.Latin : Script.Common, IsRightToLeft: false)];
         var stretches = InOrderOfReading(line);
         for (var first = 0; first < stretches.Count; first++)
         {
