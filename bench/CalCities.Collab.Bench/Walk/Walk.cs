@@ -5,8 +5,11 @@ namespace CalCities.Collab.Bench;
 
 /// <summary>What one thing cost.</summary>
 /// <param name="Bytes">What was sent or written.</param>
-/// <param name="FirstWait">How long it took the first time after a start.</param>
-internal sealed record Cost(Usage Usage, long Bytes, TimeSpan FirstWait, string Note);
+internal sealed record Cost(Usage Usage, long Bytes, TimeSpan Wait, string Note)
+{
+    /// <summary>How long it took the first time after a start.</summary>
+    public TimeSpan FirstWait { get; init; } = Wait;
+}
 
 /// <summary>Something to measure on either hub.</summary>
 internal sealed record Step(string Name, Func<WalkedHub, Task<Cost>> Take);
@@ -47,7 +50,7 @@ internal static class Walk
             }
 
             var table = new Table(Invariant($"{rows.Count} {part}"), "processor, ms", "at 10×", "growth", "KB", "at 10×", "growth",
-                "memory, MB", "at 10×", "first wait, ms", "at 10×", "note");
+                "memory, MB", "at 10×", "first wait, ms", "at 10×", "later wait at 10×", "note");
             foreach (var row in rows.OrderByDescending(row => row.Large.Usage.Processor))
                 table.Row(Cells(row));
         }
@@ -74,7 +77,8 @@ internal static class Walk
             name, one.Usage.Processor.TotalMilliseconds.Whole(), ten.Usage.Processor.TotalMilliseconds.Whole(),
             (ten.Usage.Processor / one.Usage.Processor).Ratio(), (one.Bytes / 1e3).Whole(), (ten.Bytes / 1e3).Whole(),
             one.Bytes == 0 ? "" : ((double)ten.Bytes / one.Bytes).Ratio(), (one.Usage.Memory / 1e6).Whole(),
-            (ten.Usage.Memory / 1e6).Whole(), one.FirstWait.TotalMilliseconds.Whole(), ten.FirstWait.TotalMilliseconds.Whole(), ten.Note,
+            (ten.Usage.Memory / 1e6).Whole(), one.FirstWait.TotalMilliseconds.Whole(), ten.FirstWait.TotalMilliseconds.Whole(),
+            ten.Wait.TotalMilliseconds.Whole(), ten.Note,
         ];
     }
 }

@@ -19,8 +19,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         var journal = state.Journal.After(recorded);
         if (recorded.Event is RecordCorrected e)
         {
-            var (corrected, checkpoints) = journal.Checkpoints.Refold(journal.Steps, state.Journal.UnchangedBy(e), Initial, FoldStep);
-            return corrected with { Journal = journal with { Checkpoints = checkpoints } };
+            var (corrected, checkpoints) = state.Journal.FoldCorrected(e, journal.Steps.RemoveAt(journal.Steps.Count - 1));
+            return FoldStep(corrected, journal.Steps[^1]) with { Journal = journal with { Checkpoints = checkpoints } };
         }
 
         var meeting = FoldStep(state, recorded);

@@ -3,6 +3,8 @@ namespace CalCities.Collab.Meetings;
 /// <summary>What the first so many steps of a <see cref="Journal"/> fold to.</summary>
 internal sealed record Checkpoint<T>(int Steps, T State);
 
+internal sealed record Refolded<T>(T State, Checkpoints<T> Checkpoints);
+
 /// <summary>A fold as it stood after each closed vote, so that a correction folds again only from the last one before it.</summary>
 internal sealed record Checkpoints<T>(ImmutableList<Checkpoint<T>> All)
 {
@@ -13,7 +15,7 @@ internal sealed record Checkpoints<T>(ImmutableList<Checkpoint<T>> All)
         step.Event is MeetingEvent.VoteClosed ? new(All.Add(new(steps, state))) : this;
 
     /// <summary>Folds steps of which the first <paramref name="unchanged"/> are as they were.</summary>
-    public (T State, Checkpoints<T> Checkpoints) Refold(
+    public Refolded<T> Refold(
         ImmutableList<Recorded<MeetingEvent>> steps, int unchanged, T initial, Func<T, Recorded<MeetingEvent>, T> fold)
     {
         var kept = new Checkpoints<T>(All.RemoveAll(one => one.Steps > unchanged));
@@ -24,6 +26,6 @@ internal sealed record Checkpoints<T>(ImmutableList<Checkpoint<T>> All)
             kept = kept.After(step, ++done, state);
         }
 
-        return (state, kept);
+        return new(state, kept);
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
 namespace CalCities.Collab.Meetings;
@@ -10,6 +11,8 @@ namespace CalCities.Collab.Meetings;
 public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int LastMotion, int LastVote)
 {
     private static readonly Memo<ImmutableList<Recorded<MeetingEvent>>, ILookup<long, Recorded<MeetingEvent>>> Lines = new(1);
+
+    private static readonly Memo<(long After, int DaysMoved), Refolded<Meeting>> Folds = new(1);
 
     public static Journal Empty { get; } = new([], 0, 0);
 
@@ -39,6 +42,15 @@ public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int La
     {
         var lines = e.Changes.Select(change => change.Line).ToHashSet();
         return e.DaysMoved == 0 ? Steps.TakeWhile(step => !lines.Contains(step.Version)).Count() : 0;
+    }
+
+    /// <summary>Folds the steps as a correction leaves them. The decider, the grain and each view on a host share the result.</summary>
+    internal Refolded<Meeting> FoldCorrected(RecordCorrected e, ImmutableList<Recorded<MeetingEvent>> corrected)
+    {
+        // All empty arrays are one object, which would be shared between meetings.
+        var correction = e.Changes.IsEmpty ? (object)e : ImmutableCollectionsMarshal.AsArray(e.Changes)!;
+        return Folds.Get(correction, (Steps[^1].Version, e.DaysMoved),
+            _ => Checkpoints.Refold(corrected, UnchangedBy(e), MeetingDecider.Initial, MeetingDecider.FoldStep));
     }
 
     /// <summary>What turns these steps into the others.</summary>
