@@ -30,6 +30,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(Guide(chair)).ToContainTextAsync("Everyone has answered.");
         await Press(chair, "Close the vote");
         await Expect(Guide(chair)).ToContainTextAsync("Tour done.");
+        await Expect(Button(chair, "Pause other officials")).ToBeHiddenAsync();
 
         await WorksAsStaff(phone);
         await TakesTheTourAgain(phone);
@@ -58,7 +59,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
 
     private static async Task WorksAsStaff(Visitor phone)
     {
-        await FollowTheGuide(phone, "More to try");
+        await FollowTheGuide(phone, "All tours");
         await Press(phone, "Work as league staff");
         await Expect(phone.Page.GetByText("On SB 329.")).ToBeVisibleAsync();
         await Press(phone, "Put on the agenda");
@@ -83,17 +84,17 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
     /// <summary>The chair's page is still open meanwhile.</summary>
     private static async Task TakesTheTourAgain(Visitor phone)
     {
-        await FollowTheGuide(phone, "More to try");
+        await FollowTheGuide(phone, "All tours");
         await Press(phone, "Join the debate");
         await phone.Loaded();
         await phone.WritingBox().FillAsync("We still would.");
         await phone.PostButton().ClickAsync();
-        await FollowTheGuide(phone, "Go in");
+        await FollowTheGuide(phone, "Go to the meeting");
         await Press(phone, "Yes");
         await FollowTheGuide(phone, "See the bill");
-        await FollowTheGuide(phone, "Watch");
+        await FollowTheGuide(phone, "Watch the hearing");
         await Expect(phone.Page.Locator("h1")).ToHaveTextAsync("Assembly Natural Resources");
-        await Expect(Guide(phone)).ToContainTextAsync("Your legislator’s vote comes in here.");
+        await Expect(Guide(phone)).ToContainTextAsync("The tour ends with your legislator’s vote.");
     }
 
     private static async Task TakesTheTour(Visitor phone)
@@ -101,6 +102,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         var (guide, main) = (Guide(phone), phone.Page.Locator("main"));
         await Press(phone, "Take the three-minute tour");
         await phone.Loaded();
+        await Expect(guide).ToContainTextAsync("You are Council Member, Petaluma.");
         await Expect(phone.Posts().GetByText("Where do you stand?")).ToBeInViewportAsync();
         await phone.Page.GetByRole(AriaRole.Group, new() { Name = "Your stance" }).GetByText("If amended").ClickAsync();
         await Press(phone, "Skip");
@@ -109,20 +111,23 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Expect(phone.Posts()).ToContainTextAsync("Our council would support this");
         var (above, title) = (await guide.BoundingBoxAsync(), await main.Locator("h1").BoundingBoxAsync());
         Assert.True(title!.Y >= above!.Y + above.Height, "The guide covers the debate's title.");
-        await Next("Go in", picture: "1-debate");
+        await Next("Go to the meeting", picture: "1-debate");
 
         await Expect(Button(phone, "Yes")).ToBeVisibleAsync();
         await Expect(Part(phone, "Discussion")).ToContainTextAsync("Where the room stands");
         await Picture("2-room", ".room-talk");
         await Picture("2-vote", "main");
         await Press(phone, "Yes");
+        await Expect(guide).ToContainTextAsync("You have about 15 seconds to change it.");
         await Next("See the bill", picture: null);
         await Expect(main).ToContainTextAsync("Staff, under existing policy");
-        await Next("Watch", picture: "3-position");
+        await Next("Watch the hearing", picture: "3-position");
         await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594");
         await Picture("4-hearing");
-        await Expect(guide).ToContainTextAsync("Tour done.");
+        await Expect(guide).ToContainTextAsync("Last stop.");
         Assert.Empty(await phone.SeriousBarriers());
+        await phone.Page.GotoAsync("/help");
+        await Expect(guide).ToContainTextAsync(new Regex("Last stop|Tour done"));
 
         async Task Next(string name, string? picture)
         {

@@ -28,7 +28,8 @@ internal sealed class DemoUpcoming(DemoPlayer player, MeetingQueries meetings, T
                 scenes.Add(next);
         }
 
-        foreach (var live in content.Hearings.Where(hearing => hearing is { IsLive: true, Acts.IsEmpty: false }))
+        // A bill is up in one committee at a time. The actors begin its next hearing.
+        foreach (var live in content.Hearings.Where(one => one is { IsLive: true, Acts.IsEmpty: false }).DistinctBy(one => one.Bills[0]))
         {
             if (!await IsThere(live))
                 scenes.Add(live);

@@ -31,7 +31,7 @@ internal static class DemonstrationHosting
         // Browsers expire the cookies of a trip to the provider by the machine's clock.
         services.AddOptions<OpenIdConnectOptions>(SignOn.Scheme)
             .PostConfigure<DemoClock>((signOn, clock) => signOn.TimeProvider = clock.Machine);
-        services.AddSingleton(files).AddSingleton<DemoTiles>();
+        services.AddSingleton(files).AddSingleton<DemoTiles>().AddSingleton<TourProgress>();
         services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddSingleton<DemoArrival>().AddHostedService<DemoFill>();
         if (settings.GetSection("Mail").Get<MailSettings>() is not { IsSet: true })
             services.AddSingleton<DemoMailbox>().PostConfigure<MailSettings>(mail => mail.Inbox.Address = DemoMailbox.HubAddress);

@@ -41,10 +41,20 @@ public sealed record TourTaken(Tour Tour, DateTimeOffset Since, MeetingId? Meeti
     public Claim ToClaim() => new(ClaimType, FormattableString.Invariant($"{Tour.Id} {Since.UtcTicks} {Meeting} {Hearing}"));
 }
 
-/// <summary>What the guide says now, and its link unless the step is on this page.</summary>
+/// <summary>What the guide says now.</summary>
+/// <param name="Number">It never falls during a tour.</param>
 /// <param name="Lead">Where the visitor is in the tour: "Step 2 of 4".</param>
-public sealed record TourStep(string Lead, string Words, (string Page, string Name)? Link)
+public sealed record TourStep(int Number, string Lead, string Words)
 {
+    /// <summary>The number of a tour that is done.</summary>
+    public const int End = int.MaxValue;
+
+    /// <summary>Null if the step is on this page.</summary>
+    public (string Page, string Name)? Link { get; init; }
+
+    /// <summary>The address of a form that she has begun, to lead her back to it.</summary>
+    public string? Form { get; init; }
+
     /// <summary>The tour can't go on, so the guide offers to begin it again.</summary>
     public bool StartsOver { get; init; }
 }

@@ -4,99 +4,128 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
+using static System.FormattableString;
 
 namespace CalCities.Collab.Demo;
 
 /// <summary>The next step of a tour, from what has happened since it began and the address that the visitor is at.</summary>
-internal sealed class TourSteps(TourTaken taken, MemberId me, string here)
+/// <param name="reached">The furthest step that she was shown. No step has a lower number.</param>
+internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourStep? reached)
 {
     public const string ReviewPage = "/admin/review";
 
     /// <summary>The bill on which the staff tour takes a position.</summary>
     public static readonly BillId Advised = new("202520260AB1018");
 
-    /// <summary>Every tour but the one that only watches a hearing.</summary>
-    private const int Steps = 4;
+    /// <summary>The longer tours have four steps. The story's then stops at the hearing, before its end.</summary>
+    private const int Steps = 4, LastStop = 5;
 
-    private static readonly (string, string) MoreToTry = (DemoFront.Path, "More to try");
+    private const string BackToMeeting = "Back to the meeting";
 
-    private static readonly TourStep Adjourned = new("Tour", "The meeting ended without your vote.", null) { StartsOver = true };
+    private int Furthest => reached?.Number ?? 0;
 
-    private static readonly TourStep NoActors = Done("This demonstration has no live meeting.");
+    private string YouAre => $"You are {Cast.PersonaOf(new(taken.Tour.Persona)).DisplayName}";
 
-    public static TourStep OfHearing { get; } = new("Tour", "Hearings are reported vote by vote.", MoreToTry);
+    private TourStep Adjourned => UnlessDone(new(Furthest, "Tour", "The meeting ended without your vote.") { StartsOver = true });
+
+    private static TourStep NoActors => Done("This demonstration has no live meeting.");
+
+    public TourStep OfHearing() => new(0, "Tour", $"{YouAre}. Hearings are reported vote by vote.");
 
     public TourStep OfStory(ThreadView? debate, MeetingView? meeting, PositionView? position, HearingView? hearing)
     {
         var vote = Story.Vote(position) is { } last && last.At > taken.Since ? last : null;
-        if (vote is not null || HasFailed(meeting))
+        if (vote is not null || HasFailed(meeting) || Furthest >= LastStop)
             return AfterTheVote(vote, position, hearing?.Find(Story.Bill));
-        if (meeting is { IsSitting: false })
-            return HasVoted(meeting) ? Step(2, "Your vote is in. The result is on its way.") : Adjourned;
-        if (!IsAt(taken.MeetingPage) && !HasVoted(meeting) && debate?.Posts.Any(post => post.Author == me && post.At > taken.Since) != true)
-            return Step(1, "Read what others say, then post your own view.", Story.DebatePage, "Debate");
+        if (meeting is { IsSitting: false } && !HasVoted(meeting))
+            return Adjourned;
+        if (TimeToChange(meeting) is { } warning)
+            return Step(2, warning, taken.MeetingPage, BackToMeeting);
+        if (HasVoted(meeting))
+            return Step(2, "Your vote is in. The result is on its way.");
+        var hasPosted = debate?.Posts.Any(post => post.Author == me && post.At > taken.Since) == true;
+        if (Furthest < 2 && !IsAt(taken.MeetingPage) && !hasPosted)
+            return Step(1, $"{YouAre}. Read the debate, then post your view.", Story.DebatePage, "Open the debate");
         if (meeting is null)
             return NoActors;
-        if (HasVoted(meeting))
-            return Step(2, "Your vote is in. Watch the count.", taken.MeetingPage, "Watch");
-        var words = IsAt(taken.MeetingPage) ? "This motion came from your debate. Vote on it." : "The committee is meeting on it.";
-        return Step(2, words, taken.MeetingPage, "Go in");
+        var words = IsAt(taken.MeetingPage) ? "This motion came from your debate. Vote on it." : "Your committee is about to vote on it.";
+        return Step(2, words, taken.MeetingPage, "Go to the meeting");
     }
 
     public TourStep OfVote(MeetingView? meeting)
     {
         if (meeting is null)
             return NoActors;
-        if (HasVoted(meeting))
+        if (Furthest < TourStep.End && TimeToChange(meeting) is { } warning)
+            return new(0, "Tour", warning) { Link = LinkTo(taken.MeetingPage, BackToMeeting) };
+        if (Furthest == TourStep.End || HasVoted(meeting))
             return Done("Your vote is recorded.");
-        return meeting.IsSitting ? new("Tour", "Your committee is voting. Cast your vote.", LinkTo(taken.MeetingPage, "Vote")) : Adjourned;
+        if (!meeting.IsSitting)
+            return Adjourned;
+        return new(0, "Tour", $"{YouAre}. Your committee is voting. Cast your vote.") { Link = LinkTo(taken.MeetingPage, BackToMeeting) };
     }
 
     public TourStep OfChair(MeetingView? meeting)
     {
         if (meeting?.Session is not { } session)
             return NoActors;
-        var minutes = $"{taken.MeetingPage}/record";
         if (session.Results.Any(done => done.Stands && done.Vote.Opened > taken.Since))
-            return Done("That vote is in the minutes already.") with { Link = LinkTo(minutes, "Minutes") ?? MoreToTry };
+            return Done("That vote is in the minutes already.") with { Link = LinkTo($"{taken.MeetingPage}/record", "See the minutes") };
         if (!meeting.IsSitting)
             return Adjourned;
+        var presides = $"{YouAre}. As vice chair, you preside today.";
         var (number, words) = session.Vote switch
         {
-            null when session.Top is null || session.Phase != Phase.InSession => (1, "You preside. Follow the bar at the bottom."),
-            null => (1, "You preside. Press “Open the roll call”."),
+            null when session.Top is null || session.Phase != Phase.InSession => (1, $"{presides} Follow the bar at the bottom."),
+            null => (1, $"{presides} Press “Open the roll call”."),
             { Method: not VoteMethod.RollCall } => (4, "Finish the vote in the bar at the bottom."),
             var vote when !vote.HasAnswered(me) => (2, "Members are voting. Cast your own vote."),
             _ when !meeting.Awaited.IsEmpty => (3, "Wait for the others, or record them as not voting."),
             _ => (4, "Everyone has answered. Press “Close the vote”."),
         };
-        return Step(number, words, taken.MeetingPage, "Chair");
+        return Step(number, IsAt(taken.MeetingPage) ? words : "Your meeting is waiting for you.", taken.MeetingPage, BackToMeeting);
     }
 
     /// <param name="planned">The upcoming meetings that bills can be put on.</param>
     public TourStep OfStaff(IEnumerable<MeetingView> planned, PositionView? position)
     {
         if (position?.InForce?.At > taken.Since)
-            return Done("The public now sees your position.") with { Link = LinkTo("/positions?q=AB+1018", "See it") ?? MoreToTry };
+            return Done("The public now sees your position.") with { Link = LinkTo("/positions?q=AB+1018", "See it") };
+        if (Furthest >= Steps)
+            return TakePosition(position);
         var chosen = planned.Where(one => one.Plan?.Absences.AskedForStancesAt > taken.Since)
             .MaxBy(one => one.Plan!.Absences.AskedForStancesAt);
-        if (chosen is null && IsAt("/admin/agenda"))
-            return Step(2, "Check the meeting, then press “Put on the agenda”.");
         if (chosen is null)
-            return Step(1, "Select a bill or two, then press “Put on the agenda”.", ReviewPage, "Review");
+            return PutOnAgenda();
         if (chosen.Plan is { Revision: 0 } or { IsChanged: true })
         {
             var page = $"/meetings/{chosen.Meeting}";
-            return Step(3, IsAt(page) ? "Post the agenda, under “Prepare the meeting”." : "Next, post the agenda.") with
-            {
-                Link = ($"{page}#keeping", "Go there"),
-            };
+            var words = IsAt(page) ? "Post the agenda, under “Prepare the meeting”." : "Next, post the agenda.";
+            return Step(3, words, ($"{page}#keeping", "Go there"));
         }
 
+        if (chosen.Plan!.Postings.Any(posted => posted.At > taken.Since))
+            return TakePosition(position);
+        return Step(2, "That agenda is unchanged. Put another bill on an agenda.", ReviewPage, "Review bills");
+    }
+
+    private TourStep PutOnAgenda()
+    {
+        if (IsAt("/admin/agenda") && here.Contains("bills=", StringComparison.Ordinal))
+            return Step(2, "Check the meeting, then press “Put on the agenda”.") with { Form = here };
+        if (reached?.Form is { } form)
+            return Step(2, "Your bills aren’t on an agenda yet.", form, "Back to the form") with { Form = form };
+        return Step(1, "You are league staff. Select a bill or two, then press “Put on the agenda”.", ReviewPage, "Review bills");
+    }
+
+    /// <summary>After an earlier tour, the bill has a position already.</summary>
+    private TourStep TakePosition(PositionView? position)
+    {
         var form = $"/bills/{Advised}?tab=positions&do=advise&under=policy";
-        return here == form
-            ? Step(4, "Cite the policy below, then press “Take the position”.")
-            : Step(4, "Now take a position on AB 1018.") with { Link = (form, "Open it") };
+        var isChange = position?.InForce is not null;
+        if (here != form)
+            return Step(4, isChange ? "AB 1018 has a position. Now change it." : "Now take a position on AB 1018.", (form, "Open it"));
+        return Step(4, $"Choose {(isChange ? "another" : "a")} position. Then scroll down the form to cite a policy and take it.");
     }
 
     private TourStep AfterTheVote(PositionEntry? vote, PositionView? position, BillHeard? heard)
@@ -104,17 +133,31 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here)
         if (taken.Hearing is null)
             return NoActors;
         var page = $"/hearings/{taken.Hearing}";
-        if (heard is { IsDone: true } && (heard.Last!.At > taken.Since || IsAt(page)))
+        var hasArrived = IsAt(page) || Furthest >= LastStop;
+        if (heard is { IsDone: true } && (heard.Last!.At > taken.Since || hasArrived))
             return Done("Your legislator has voted.");
-        // A hearing's page has no circuit, so the guide can't change there.
-        if (IsAt(page))
-            return Done("Your legislator’s vote comes in here.");
+        var watch = LinkTo(page, "Watch the hearing");
+        // A hearing's page has no circuit, so these words stay there before and after the roll call.
+        if (hasArrived)
+        {
+            const string Words = "Watch the hearing’s roll call. The tour ends with your legislator’s vote.";
+            return UnlessDone(new(LastStop, "Last stop", Words) { Link = watch });
+        }
+
         if (vote is not { Standing: ResolutionStatus.Adopted })
-            return Step(4, "The motion failed. Now the bill’s hearing.", page, "Watch");
-        if (IsAt(Story.BillPage) || position!.InForce?.At > vote.At)
-            return Step(4, "Staff act on your vote. Now the bill’s hearing.", page, "Watch");
-        return Step(3, "The motion carried.", Story.BillPage, "See the bill");
+            return Step(4, "The motion failed, so the committee recommends nothing.", watch);
+        if (!IsAt(Story.BillPage) && Furthest < Steps)
+            return Step(3, "The motion carried. It is now the committee’s recommendation.", Story.BillPage, "See the bill");
+        return position!.InForce?.Words == vote.Words
+            ? Step(4, "The motion carried. Existing policy covers it, so staff made it the league’s position.", watch)
+            : Step(4, "The motion carried. It is now the committee’s recommendation.", watch);
     }
+
+    /// <summary>Null unless she has voted in the vote that is open.</summary>
+    private string? TimeToChange(MeetingView? meeting) =>
+        meeting?.Session?.Vote is { } vote && vote.Ballots.TryGetValue(me.Value, out var choice)
+            ? Invariant($"Your vote is {MeetingWords.Of(choice)}. You have about {MeetingCues.SecondsToChange} seconds to change it.")
+            : null;
 
     /// <summary>The vote that was open when the tour began counts too.</summary>
     private bool HasVoted(MeetingView? meeting)
@@ -129,11 +172,17 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here)
     private bool HasFailed(MeetingView? meeting) =>
         meeting?.Session?.Results.Any(done => done is { Stands: true, IsAdopted: false } && done.Vote.Opened > taken.Since) == true;
 
-    private static TourStep Done(string words) => new("Tour done", words, MoreToTry);
+    private static TourStep Done(string words) => new(TourStep.End, "Tour done", words);
 
-    private static TourStep Step(int number, string words) => new(FormattableString.Invariant($"Step {number} of {Steps}"), words, null);
+    private TourStep UnlessDone(TourStep step) => Furthest == TourStep.End ? Done("Look around, or take another tour.") : step;
 
-    private TourStep Step(int number, string words, string page, string link) => Step(number, words) with { Link = LinkTo(page, link) };
+    private TourStep Step(int number, string words, (string, string)? link = null)
+    {
+        var shown = Math.Max(number, Furthest);
+        return UnlessDone(new(shown, Invariant($"Step {shown} of {Steps}"), words) { Link = link });
+    }
+
+    private TourStep Step(int number, string words, string page, string link) => Step(number, words, LinkTo(page, link));
 
     private (string, string)? LinkTo(string page, string name) => IsAt(page) ? null : (page, name);
 

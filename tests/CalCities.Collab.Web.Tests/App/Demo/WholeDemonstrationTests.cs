@@ -37,6 +37,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         {
             Assert.InRange(Now, DemoDay.FirstMorning, DemoDay.FirstMorning.AddHours(1));
             await ThePastIsWhole();
+            Assert.Equal(1, await HearingsWithTheStorysBillUp());
             await NobodyActsUnseenOrPaused();
             await AFirstVisitHasLittleUnread();
             using (audience.Enter(() => new(Visitor, page), () => { }))
@@ -46,6 +47,7 @@ public sealed class WholeDemonstrationTests : IDisposable
                 await ASecondTourHasItsOwnHearing();
                 await AChairsVoteWaitsOnlyForHer();
                 await AVoteDoesNotWaitForever();
+                await ABillThatWasOnTheAgendaSkipsNoStep();
                 await EverythingComesToAnEnd();
             }
 
@@ -137,7 +139,10 @@ public sealed class WholeDemonstrationTests : IDisposable
         var waiting = await Session();
         Assert.Equal([Visitor], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
         await Send(meeting, new MeetingCommand.Cast(waiting.Vote!.Vote, Visitor, Choice.No, waiting.Vote.Wording));
-        await Pass(seconds: 1);
+        await Pass(seconds: 10);
+        Assert.Equal(waiting.Vote.Vote, (await Session()).Vote?.Vote);
+        await Pass(seconds: 6);
+        Assert.Null((await Session()).Vote);
         Assert.True((await Session()).Results[^1].IsAdopted);
 
         page = Story.BillPage;
@@ -154,6 +159,13 @@ public sealed class WholeDemonstrationTests : IDisposable
 
         Assert.True((await stage.Read(first, Cancel)).View!.Find(Story.Bill)!.IsDone);
         Assert.Equal(Story.Bill, (await stage.Read(audience.StoryHearing!.Value, Cancel)).View!.UpNow?.Bill);
+        Assert.Equal(1, await HearingsWithTheStorysBillUp());
+    }
+
+    private async Task<int> HearingsWithTheStorysBillUp()
+    {
+        var hearings = await Task.WhenAll(Content().Hearings.Where(one => one.IsLive).Select(one => stage.Read(one.Id, Cancel)));
+        return hearings.Count(hearing => hearing.View?.UpNow?.Bill == Story.Bill);
     }
 
     private async Task AChairsVoteWaitsOnlyForHer()
@@ -165,6 +177,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         await Pass(seconds: 15);
 
         var waiting = await Session();
+        Assert.DoesNotContain(new MemberId("eq-chair"), waiting.Taking.Select(seat => seat.Holder));
         Assert.Equal([chair], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
     }
 
@@ -178,6 +191,17 @@ public sealed class WholeDemonstrationTests : IDisposable
         var results = (await Session()).Results;
         Assert.DoesNotContain(Visitor.Value, results.Single(done => done.Vote.Vote == vote).Vote.Ballots.Keys);
         Assert.Distinct(results.Select(done => done.Vote.Ballots.Values.Count(choice => choice == Choice.No)));
+    }
+
+    private async Task ABillThatWasOnTheAgendaSkipsNoStep()
+    {
+        var (meeting, progress) = (new MeetingId("eq-next"), new TourProgress());
+        var view = (await stage.Read(meeting, Cancel)).View!;
+        var plan = view.Plan! with { IsChanged = false, Absences = view.Plan.Absences with { AskedForStancesAt = Now.AddSeconds(1) } };
+        view = view with { State = new Meeting.Planned(plan) };
+
+        var step = progress.Advance(new(Tour.Staff, Now, null, null), Cast.Staff, "/admin/agenda", steps => steps.OfStaff([view], null));
+        Assert.Equal(("Step 2 of 4", TourSteps.ReviewPage), (step.Lead, step.Link?.Page));
     }
 
     private async Task<Session> Session() => (await stage.Read(audience.Meeting!.Value, Cancel)).View!.Session!;

@@ -24,6 +24,9 @@ internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor
     /// <summary>The tour that the meeting waits for. Its visitor may be on another page.</summary>
     public Tour? Expected { get; init; }
 
+    /// <summary>When a visitor last cast a first ballot in the live meeting.</summary>
+    public DateTimeOffset LastBallot { get; init; }
+
     public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);
 
     /// <summary>Whether actors may act as this persona. A tour's steps are left for whoever takes it.</summary>

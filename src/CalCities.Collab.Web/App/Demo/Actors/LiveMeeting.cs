@@ -1,4 +1,6 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Voting;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Demo;
@@ -22,6 +24,8 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
     private static readonly TimeSpan OnHerWay = TimeSpan.FromMinutes(1), Reading = TimeSpan.FromMinutes(30);
 
     private (Tour? Tour, DateTimeOffset Since) latest;
+    private (MeetingId Meeting, int Vote, int Count) visitorsBallots;
+    private DateTimeOffset lastBallot;
     private bool mayBeInSession = true;
 
     /// <summary>The bill of the item that is up.</summary>
@@ -29,8 +33,10 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
 
     public async Task GoOn(DemoContent content, DemoMoment moment, CancellationToken cancel)
     {
-        if (await Current(content, cancel) is var (script, view, version) && !stage.IsResting(script.Stream, moment))
-            await Play(script, view, version, moment with { Expected = Expected(moment) }, cancel);
+        if (await Current(content, cancel) is not var (script, view, version) || stage.IsResting(script.Stream, moment))
+            return;
+        NoteBallots(script, view?.Session?.Vote, moment);
+        await Play(script, view, version, moment with { Expected = Expected(moment), LastBallot = lastBallot }, cancel);
     }
 
     public void StopWaiting() => latest = default;
@@ -73,6 +79,18 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
         }
     }
 
+    /// <summary>A ballot box doesn't say when a ballot was cast.</summary>
+    private void NoteBallots(DemoMeeting script, BallotBox? vote, DemoMoment moment)
+    {
+        var count = vote?.Ballots.Keys.Select(seat => new MemberId(seat)).Count(seat => seat != script.Presides && !moment.IsFree(seat));
+        if (count is > 0 && visitorsBallots != (script.Id, vote!.Vote, count))
+            (visitorsBallots, lastBallot) = ((script.Id, vote.Vote, count.Value), moment.Now);
+    }
+
+    /// <summary>The chair stays away, since the vice chair presides.</summary>
+    private static IEnumerable<MemberId> Actors(DemoMeeting script, DemoMoment moment) =>
+        Cast.Of(script.Group, Role.Member).Where(moment.IsFree);
+
     /// <summary>A visitor who has gone back to the first page has left her tour.</summary>
     private Tour? Expected(DemoMoment moment)
     {
@@ -87,7 +105,7 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
     {
         var present = session.Taking.Select(seat => seat.Holder).ToList();
         var leaving = present.FindAll(seat => session.Vote is null && seat != member && seat != script.Presides && !moment.IsFree(seat));
-        var coming = Cast.Of(script.Group).Where(moment.IsFree).Except(present).Take(leaving.Count).Append(member).Except(present);
+        var coming = Actors(script, moment).Except(present).Take(leaving.Count).Append(member).Except(present);
         return new(
         [
             .. coming.Select(seat => (seat, (ICommand)new MeetingCommand.CheckIn(seat, seat, IsRemote: false))),
@@ -140,7 +158,7 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
         }
 
         var meeting = script with { Starts = moment.Now + Notice };
-        var present = Cast.Of(meeting.Group).Where(moment.IsFree).Index().OrderBy(seat => seat.Index % 8 == 7).Take(ActorsPresent)
+        var present = Actors(meeting, moment).Index().OrderBy(seat => seat.Index % 8 == 7).Take(ActorsPresent)
             .Select(seat => seat.Item).Prepend(meeting.Presides);
         var acts = meeting.Planned(moment.Now, moment.Now).Concat(meeting.Opened(present))
             .Select((act, place) => act with { Id = new(Invariant($"begin-{place}")) });

@@ -6,6 +6,9 @@ namespace CalCities.Collab.Demo;
 /// <summary>The live meeting goes from one roll call on a bill to the next. If a visitor presides, actors only move and vote.</summary>
 internal static class MeetingCues
 {
+    /// <summary>A vote stays open this long after a visitor's ballot, so that she can correct it.</summary>
+    public const int SecondsToChange = 15;
+
     /// <summary>A vote stays open this long for newcomers, unless a visitor has voted in it.</summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(45);
 
@@ -93,7 +96,7 @@ internal static class MeetingCues
         if (moment.Expected == Tour.Story && seats[false].Contains(new(Tour.Story.Persona)))
             return null;
         var staysOpen = isAwaited ? Longest : seats[true].Any(seat => seat != chair && moment.IsVisitor(seat)) ? TimeSpan.Zero : Shortest;
-        if (!moment.IsHurried && moment.Now - vote.Opened < staysOpen)
+        if (!moment.IsHurried && (moment.Now - vote.Opened < staysOpen || moment.Now < moment.LastBallot.AddSeconds(SecondsToChange)))
             return null;
         return seats[false].Any()
             ? DemoCue.Of(chair, new MeetingCommand.MarkAllSilent(vote.Vote, [.. seats[false]]), rest: 1)

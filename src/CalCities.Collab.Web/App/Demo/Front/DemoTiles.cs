@@ -41,9 +41,12 @@ internal sealed class DemoTiles(
                 .Select(member => member.Ballot switch { Bills.Ballot.Aye => 'y', Bills.Ballot.No => 'n', _ => 'w' }));
             var meaning = OpenRoll.Of(bill) is { } roll ? ShownRoll.Prospect(roll, background.Members) : HearingWords.LastOf(bill);
             return new(tile.Id, tile.Job, $"{bill.Number} in {id.House} {view.Committee}", watched.IsLive, ScoreOf(marks),
-                $"{meaning} {featured.Position?.InWords()}", marks);
+                Sentences(meaning, featured.Position?.InWords()), marks);
         }
     }
+
+    internal static string Sentences(params string?[] parts) =>
+        string.Join(' ', parts.Where(part => !string.IsNullOrEmpty(part)).Select(part => $"{part!.TrimEnd('.')}."));
 
     private static Tile OfDebate(ThreadView? view) => new("debate", "Debate", view?.Head?.Title ?? "", IsLive: view is not null)
     {
