@@ -29,6 +29,8 @@ public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium) : IClas
         await Expect(tabs).ToContainTextAsync("Set aside 1");
         await Expect(staff.Page.GetByText("Nothing to review.")).ToBeVisibleAsync();
         await Expect(staff.Page.GetByText($"{watched}: tracked, and the league’s position is Watch.")).ToBeVisibleAsync();
+        await staff.Page.Keyboard.TypeAsync("t");
+        await Expect(staff.Page.GetByText("No bill is shown here.")).ToBeVisibleAsync();
         await using var member = await chromium.Visit(hub.Address);
         await member.SignIn("eq-chair", "/bills");
         await OnPage.Press(member, "Filter");

@@ -88,6 +88,22 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_double_click_whose_button_goes_during_its_second_half_says_that_the_first_counted()
+    {
+        await using var member = await BeforeTwoButtons();
+        await Settle(member.Page);
+        await member.Page.EvaluateAsync("() => { performance.now = () => pressedAt; }");
+        await member.Page.Mouse.ClickAsync(400, 100);
+
+        await member.Page.Mouse.DownAsync();
+        await member.Page.EvaluateAsync("() => { trial.firstChild.remove(); }");
+        await member.Page.Mouse.UpAsync();
+
+        Assert.Equal("First", await member.Page.EvaluateAsync<string>("taken.join()"));
+        await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync("You pressed twice");
+    }
+
+    [Fact]
     public async Task A_press_that_is_dragged_off_a_button_that_slid_is_taken_back()
     {
         await using var member = await BeforeTwoButtons();

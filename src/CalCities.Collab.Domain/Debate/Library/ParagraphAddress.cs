@@ -16,6 +16,10 @@ public sealed partial record ParagraphAddress(DocumentId Document, int Edition, 
 
     public static bool IsIn(string text) => Pattern().IsMatch(text);
 
+    /// <summary>A text for a page that quotes the paragraphs beside it. The end of a full web address stays as it is.</summary>
+    public static string InWords(string text) => Pattern().Replace(text, found =>
+        found.Index > 0 && char.IsLetterOrDigit(text[found.Index - 1]) ? found.Value : $"paragraph {Of(found).Number}");
+
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"/library/{Document}/{Edition}/{Number}");
 
     private static ParagraphAddress Of(Match found)

@@ -18,6 +18,8 @@ public static class PositionRefusals
         "That position failed in the body’s vote on that day. Check the date, or have that meeting’s record corrected.");
     public static readonly Refusal HasPosition = new("HasPosition",
         "The league already has a position on it. Open the bill to change that.");
+    public static readonly Refusal SamePosition = new("SamePosition",
+        "That is already the league’s position, so nothing changed. To replace it, choose another position, condition or policy.");
     public static readonly Refusal BodyDecided = new("BodyDecided", "The Board has decided on this bill. Its position stands until the Board decides otherwise.");
     public static readonly Refusal OnlyStaffEnter = new("OnlyStaffEnter", "League staff enter what bodies decided elsewhere. Votes taken here are entered automatically.");
     public static readonly Refusal NoSuchBody = new("NoSuchBody", "Choose the Board, the General Assembly or a committee that recommends positions. Other groups don't take positions.");

@@ -62,10 +62,16 @@ internal sealed class PositionRules(PositionView state, BillFact bill, Actor.Per
             return PositionRefusals.BodyDecided;
         if (c.IsFirst && state.InForce is not null)
             return PositionRefusals.HasPosition;
+        if (StandsAlready(words, policy))
+            return PositionRefusals.SamePosition;
         if (Edits.WouldOverwrite(c.Replaces, state.StaffText(), PositionView.TextOf(words, policy)))
             return Edits.SavedMeanwhile;
         return new PositionEvent.TakenUnderPolicy(bill.Number, words, policy, LatestPrint, Signed);
     }
+
+    /// <summary>On a newer text, or under another policy, the same words are a new decision.</summary>
+    private bool StandsAlready(MotionWords words, string policy) => state.InForce is { } taken
+        && (taken.Words, taken.Note, state.Bound) == (words, policy, LatestPrint) && state.FreshnessOn(bill.Prints) == Freshness.Fresh;
 
     private Decision<PositionEvent> EnterDecision(PositionCommand.EnterDecision c)
     {

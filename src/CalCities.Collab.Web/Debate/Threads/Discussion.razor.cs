@@ -41,6 +41,7 @@ public sealed partial class Discussion : LiveComponent
     private ElementReference postsElement;
     private PostId? postToFocus;
     private Refusal? draftRefusal;
+    private OwnConditions? ownConditions;
     private bool isMarkedUnread;
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
@@ -256,6 +257,9 @@ public sealed partial class Discussion : LiveComponent
             : Composer.PostOf(draft, model?.OwnStance ?? Stance.None) with { During = Meeting?.Meeting };
         var outcome = await Execute(Thread, draft.Command, command);
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
+        // The offer of conditions would cover her post.
+        if (outcome is Outcome.Recorded && model is not null && ownConditions is { HasDraft: false })
+            model.AsksConditions = false;
         if (outcome is Outcome.Recorded && edited is null && draft.InReplyTo is null)
             model?.ShowLatest(Meeting is null ? Latest : 1);
         else if (outcome is Outcome.Recorded && edited is { } saved && model?.Reader.Form == (saved, RowForm.Edit))

@@ -66,6 +66,12 @@ public sealed partial class ReviewPage
                 return "";
             if (asked == ReviewAction.Undo)
                 return await Undo();
+            if (rows.Length == 0)
+            {
+                said = "No bill is shown here. Choose another tab or area, or clear the filter.";
+                return "";
+            }
+
             await Act(asked, new GroupId(inArea), [.. rows.Select(ChangeOf).OfType<MarkChange>()], new MemberId(lead));
             if (asked == ReviewAction.PutOnAgenda && refused is null)
                 Navigation.NavigateTo(PutOnAgendaLink.Of(rows.Select(row => new BillId(row.Bill)), new GroupId(inArea)));

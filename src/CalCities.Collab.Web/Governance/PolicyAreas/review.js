@@ -67,7 +67,6 @@ export function review(root, owner) {
         const chosen = selected(), [unsent] = all('[data-unsent]');
         const targets = action === 'Undo' ? [] : chosen.length || !current ? chosen : [current];
         const shown = targets.map(({ dataset }) => ({ bill: dataset.bill, verdict: dataset.verdict, rewrite: dataset.rewrite }));
-        if (action !== 'Undo' && !targets.length) return;
         for (const row of targets) boxOf(row).checked = false;
         const next = rows().slice(place).find(row => !targets.includes(row));
         go(next ?? current, isInList(document.activeElement));

@@ -7,7 +7,8 @@ namespace CalCities.Collab.Positions;
 /// <summary>What later areas add to a position.</summary>
 public static class PositionSlots
 {
-    public sealed record BelowNote(string Note) : ISlot;
+    /// <summary>A policy or an analysis with what it cites. Look is its paragraph's class.</summary>
+    public sealed record Basis(string Text, string Look) : ISlot;
 
     /// <summary>The count by which a body decided, with the way to its minutes.</summary>
     public sealed record Voted(BodyMotion By) : ISlot;

@@ -30,6 +30,7 @@ function meaningOf(control) {
 /** @param {Element} control Safari before 17.4 can only say whether it has a box. */
 const isVisible = control => control.checkVisibility?.() ?? control.getClientRects().length > 0;
 const isSamePlace = (one, other) => ['x', 'y', 'width', 'height'].every(edge => one[edge] === other[edge]);
+const isNear = (one, other) => Math.hypot(one.x - other.x, one.y - other.y) <= fingertip;
 const stays = (was, is) => is?.name === was.name && isSamePlace(is.place, was.place);
 
 // A post's row is replaced when a form or a card comes into it, and then has the same buttons.
@@ -80,7 +81,12 @@ on('pointerdown', ({ target, timeStamp: at, clientX: x, clientY: y, button }) =>
   look();   // or a scroll of this frame would be taken for a change that the focus brought
 });
 // A browser sends no click if what the mouse went down on has been taken off the page.
-on('pointerup', () => { if (down?.control && !down.target.isConnected) say(pageChanged); });
+// In the second half of a double click, that is the first half's doing.
+on('pointerup', () => {
+  if (!down?.control || down.target.isConnected) return;
+  const isSecond = lastPress && down.at - lastPress.at < settles && isNear(down, lastPress);
+  say(isSecond ? pressedTwice : pageChanged);
+});
 on('keydown', ({ key }) => {
   isKeyDown = key === 'Enter' || key === ' ';
   if (isKeyDown) return;
@@ -116,7 +122,7 @@ addEventListener('click', event => {
   // Leafing through a table or a calendar is meant to be repeated.
   const isGuarded = control && !control.closest('.mud-table-pagination, .mud-picker-calendar-header');
 
-  const isSameSpot = before && (isByKey || (byPointer && Math.hypot(x - before.x, y - before.y) <= fingertip));
+  const isSameSpot = before && (isByKey || (byPointer && isNear({ x, y }, before)));
   const sincePress = isSameSpot || (control && control === before?.control) ? began - before.at : Infinity;
   if (sincePress < settles && !isGuarded) return;
   if (sincePress < (control?.matches(harmless) ? doubleClick : settles)) {

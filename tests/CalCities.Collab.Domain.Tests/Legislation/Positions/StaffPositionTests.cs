@@ -27,5 +27,13 @@ public sealed class StaffPositionTests
     public void Whoever_saw_no_position_does_not_replace_one() =>
         Opposed.When(Take(Position.Watch) with { IsFirst = true }, Staff).ThenRefused(PositionRefusals.HasPosition);
 
+    [Fact]
+    public void The_position_in_force_is_not_taken_again() =>
+        Opposed.When(Take(Position.Oppose), Staff).ThenRefused(PositionRefusals.SamePosition);
+
+    [Fact]
+    public void Under_another_policy_it_is_a_new_decision() =>
+        Assert.Equal("Page 4", Opposed.When(Take(Position.Oppose) with { Policy = "Page 4" }, Staff).After.State.InForce!.Note);
+
     private static PositionCommand.TakeUnderPolicy Take(Position position) => new(new(position, "", ""), "Existing policy");
 }

@@ -140,6 +140,21 @@ public sealed partial class DiscussionTests
         await Reads(page, Chosen);
     }
 
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData("Exempt small cities", 1)]
+    public async Task Her_post_closes_the_offer_of_conditions_unless_she_has_typed_one(string typed, int offers)
+    {
+        var page = await Show(member, ".own-stance");
+        await Press(page, "If amended");
+        await page.WaitForElementAsync(".own-conditions input");
+        await page.InvokeAsync(() => page.Find(".own-conditions input").Change(typed));
+
+        Assert.Null((await page.FindComponent<Composer>().Post("It costs too much.", Written)).Refusal);
+
+        await page.WaitForAssertionAsync(() => Assert.Equal(offers, page.FindAll(".own-conditions").Count));
+    }
+
     [Fact]
     public async Task A_press_that_comes_again_or_too_late_does_not_undo_a_later_one()
     {

@@ -72,6 +72,7 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
         await page.WaitForElementAsync("#say-kind", Patience);
         await Type(page, "#say-position", "Oppose");
         await Type(page, "#say-note", "Summary of Existing Policy, p. 12");
+        Assert.Contains("The position is public as soon as you take it.", page.Markup, StringComparison.Ordinal);
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
         await Shows(page, "section[hidden] + .done", "The position is taken.");
@@ -90,7 +91,9 @@ public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), ICl
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        await Shows(Head(), "blockquote", "Notify neighbors.");
+        var head = Head();
+        await Shows(head, "blockquote", "Notify neighbors.");
+        Assert.Equal("See paragraph 1.1", head.Find(".in-force > p.small").TextContent);
     }
 
     [Fact]

@@ -88,9 +88,9 @@ public sealed partial class PutOnAgendaPage
         if (await AddItems(meeting.Meeting) is { } plan && await OpenDiscussions(meeting.Meeting, plan) is { } threads
             && await Send(meeting.Meeting, new MeetingCommand.AskForStances(threads, IsReminder: false)))
         {
-            var next = plan.Revision == 0 ? "post the agenda" : "post the changed agenda";
-            done = new(meeting.Meeting, $"{Plural.Of(bills.Count, "bill")} on the agenda of {plan.GroupName}, "
-                + $"{California.Date(plan.Starts)}, each with its discussion. Next, open the meeting and {next}.");
+            var ours = plan.Items.Where(item => added.Contains(item.Item)).Select(item => item.Text.Bill).ToList();
+            var thereAlready = bills.Select(one => one.Bill.Number!.Id).Where(bill => !ours.Contains(bill)).ToList();
+            done = new(meeting.Meeting, PutOnAgendaWords.Of(plan, bills.Count - thereAlready.Count, thereAlready));
         }
 
         (isBusy, said) = (false, null);
