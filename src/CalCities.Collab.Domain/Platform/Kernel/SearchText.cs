@@ -50,6 +50,8 @@ public static class SearchText
     /// <summary>Whether a text holds each of the <see cref="Words"/> of a search.</summary>
     public static bool Holds(string text, string[] words)
     {
+        if (words.Length == 0)
+            return true;
         var compared = Of(text);
         return Fragments(words).All(either => either.Any(fragment => compared.Contains(fragment, StringComparison.Ordinal)));
     }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
@@ -21,6 +22,10 @@ public sealed class MemberQueries(IHubDatabase database)
 
     /// <summary>Told when anyone joins or is described anew.</summary>
     public const string TopicOfAll = "members/all";
+
+    private static readonly Memo<ImmutableDictionary<MemberId, MemberRow>, MemberRow[]> Unseated = new(1);
+
+    private volatile Known? known;
 
     public static string TopicOf(CityId city) => $"members/{city}";
 
@@ -53,18 +58,37 @@ public sealed class MemberQueries(IHubDatabase database)
         return database.Read(async db => Rows(await db.QueryAsync<Row>(query)).ToImmutableDictionary(row => row.Member), cancel);
     }
 
-    /// <summary>All who have an account, for an export.</summary>
-    public Task<ImmutableDictionary<MemberId, MemberRow>> Everyone(CancellationToken cancel = default) => database.Read(async connection =>
-        Rows(await connection.QueryAsync<Row>(new CommandDefinition(Select, cancellationToken: cancel))).ToImmutableDictionary(row => row.Member), cancel);
+    /// <summary>All who have an account. Many pages ask, so it is read again only once the index has taken a member's event.</summary>
+    public async Task<ImmutableDictionary<MemberId, MemberRow>> Everyone(CancellationToken cancel = default)
+    {
+        var before = known;
+        var position = (await Checkpoints.Read(database, "index:members"))?.Position ?? 0;
+        if (before is not null && before.Position <= position && !await HasMemberEvent(before.Position, position, cancel))
+        {
+            known = before with { Position = position };
+            return before.People;
+        }
+
+        var rows = await database.Read(db => db.QueryAsync<Row>(new CommandDefinition(Select, cancellationToken: cancel)), cancel);
+        var people = Rows(rows).ToImmutableDictionary(row => row.Member);
+        known = new(position, people);
+        return people;
+    }
 
     /// <summary>Active mayors and council members who sit on no body, so the open-meeting guard doesn't count them.</summary>
-    public Task<ImmutableArray<MemberRow>> WithoutCouncil(CancellationToken cancel = default) => database.Read(async connection =>
-    {
-        var rows = Rows(await connection.QueryAsync<Row>(new CommandDefinition(
-            $"{Select} where body is null and suspended = 0 order by member", cancellationToken: cancel)));
-        return ByOffice(rows.RemoveAll(row => row.Home is not { } city || !CouncilOffices.Includes(row.Office, city)))
-            .OrderBy(row => row.City, SearchText.Alphabetical).ToImmutableArray();
-    }, cancel);
+    public async Task<ImmutableArray<MemberRow>> WithoutCouncil(CancellationToken cancel = default) =>
+        ImmutableCollectionsMarshal.AsImmutableArray(Unseated.Get(await Everyone(cancel), everyone =>
+        [
+            .. everyone.Values
+                .Where(row => row is { Body: null, IsSuspended: false, Home: { } city } && CouncilOffices.Includes(row.Office, city))
+                .OrderBy(row => row.City, SearchText.Alphabetical).ThenBy(row => row.Office, SearchText.Alphabetical)
+                .ThenBy(row => row.Name, SearchText.Alphabetical).ThenBy(row => row.Member.Value, StringComparer.Ordinal),
+        ]));
+
+    private Task<bool> HasMemberEvent(long after, long until, CancellationToken cancel) => database.Read(async connection =>
+        await connection.ExecuteScalarAsync<long?>(new CommandDefinition(
+            "select position from events where position > @after and position <= @until and stream like 'member/%' limit 1",
+            new { after, until }, cancellationToken: cancel)) is not null, cancel);
 
     private const string Select = "select member as Member, name as Name, office as Office, city as City, duty as Duty, body as Body, suspended as Suspended, city_slug as Home from members_list";
 
@@ -73,6 +97,9 @@ public sealed class MemberQueries(IHubDatabase database)
 
     private static ImmutableArray<MemberRow> ByOffice(ImmutableArray<MemberRow> rows) =>
         [.. rows.OrderBy(row => row.Office, SearchText.Alphabetical).ThenBy(row => row.Name, SearchText.Alphabetical)];
+
+    /// <param name="Position">The index had read the log at least this far.</param>
+    private sealed record Known(long Position, ImmutableDictionary<MemberId, MemberRow> People);
 
     private sealed class Row
     {

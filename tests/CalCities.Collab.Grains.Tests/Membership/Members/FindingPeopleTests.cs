@@ -39,4 +39,23 @@ public sealed class FindingPeopleTests
             }
         }
     }
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task Everyone_is_read_again_only_after_a_member_has_changed(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        await using var hub = await TestHub.Start(database.ConnectionString);
+        var members = hub.Services.GetRequiredService<MemberQueries>();
+        var davis = await hub.Join("davis", "Mayor", "Davis");
+        var first = await members.Everyone(TestContext.Current.CancellationToken);
+
+        await hub.Found("eq", "Environmental Quality");
+        await hub.CaughtUp();
+        Assert.Same(first, await members.Everyone(TestContext.Current.CancellationToken));
+
+        var lodi = await hub.Join("lodi", "Mayor", "Lodi");
+        Assert.Equal([davis, lodi], (await members.WithoutCouncil(TestContext.Current.CancellationToken)).Select(row => row.Member));
+    }
 }
