@@ -27,5 +27,6 @@ internal static class UsageReport
         File.WriteAllText(file, Line(self.PeakWorkingSet64));
     };
 
-    private static string Line(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{Environment.CpuUsage.TotalTime.Ticks} {bytes}");
+    private static string Line(long bytes) =>
+        string.Create(CultureInfo.InvariantCulture, $"{Environment.CpuUsage.TotalTime.Ticks} {bytes}");
 }

@@ -27,7 +27,10 @@ internal static class Addresses
     private static readonly string[] Feeds = ["calendar.ics", "groups/c0.ics", $"bills/{Bill}.atom"];
 
     private static readonly string[] MeetingPages =
-        ["", "/record", "/correct", "/log", "/statement", "/watch", "/wall", "/screen", "/phone", "/credentials", "/sheets", "/paper", "/ready"];
+    [
+        "", "/record", "/correct", "/log", "/statement", "/watch", "/wall", "/screen", "/phone", "/credentials", "/sheets", "/paper",
+        "/ready",
+    ];
 
     private static readonly string[] Starts =
     [
@@ -55,7 +58,8 @@ internal static class Addresses
                $"threads/{Discussion}/summary", $"threads/{Discussion}/motions", $"threads/{Discussion}/polls", "groups",
                $"groups/{Department}", $"groups/{Department}/roster", "members/official-3", "cities/adelanto", "hearings",
                "hearings/CX05-2026-03-11", "letters", $"letters/adelanto-{Bill}", "meetings", $"meetings/{Committee}",
-               $"meetings/{Committee}/votes", $"meetings/{SizedLeague.Assembly}/votes", "positions", $"positions/{Bill}", "search?q=housing",
+               $"meetings/{Committee}/votes", $"meetings/{SizedLeague.Assembly}/votes", "positions", $"positions/{Bill}",
+               "search?q=housing",
            ]
            select $"/api/v1/{api}",
     ];

@@ -26,7 +26,8 @@ internal static class Commands
     private static IEnumerable<Step> OfMeeting(MeetingId meeting, ImmutableArray<MemberId> seats)
     {
         var (mover, seconder) = (seats[1], seats[2]);
-        string[] names = ["call-item", "undo", "make-motion", "open-vote", "cast", "close-vote", "propose-correction", "confirm-correction"];
+        string[] names =
+            ["call-item", "undo", "make-motion", "open-vote", "cast", "close-vote", "propose-correction", "confirm-correction"];
         return InRounds($"/meetings/{meeting}", meeting.Stream, "meetings", names, async (hub, round, send) =>
         {
             var (chair, clerk) = (SizedLeague.Chair, AgedLeague.Clerk);
@@ -98,7 +99,8 @@ internal static class Commands
         let aggregate = id.GetInterface(typeof(IAggregateId<,>).Name)
         where id.IsValueType && aggregate is not null
         let type = ((StreamId)id.GetProperty(nameof(MemberId.Stream))!.GetValue(Activator.CreateInstance(id, "none"))!).Type
-        from command in Sample.OfEvery(aggregate.GenericTypeArguments[0], AgedLeague.Member, new GroupId("c0"), new BillId(SizedLeague.Bill))
+        let family = aggregate.GenericTypeArguments[0]
+        from command in Sample.OfEvery(family, AgedLeague.Member, new GroupId("c0"), new BillId(SizedLeague.Bill))
         select new Step($"`{Kinds.OfTheHub.NameOf(command)}`, a sample", async hub =>
         {
             var stream = hub.LongestStreams.GetValueOrDefault(type, new(type, "none"));

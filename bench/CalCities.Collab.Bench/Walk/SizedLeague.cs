@@ -13,7 +13,7 @@ using static System.FormattableString;
 
 namespace CalCities.Collab.Bench;
 
-/// <summary>The demonstration, grown by ordinary commands to so many times a real league: in years, in people, and in its largest things.</summary>
+/// <summary>The demonstration, grown by ordinary commands to so many times a real league: its years, people and largest things.</summary>
 internal sealed class SizedLeague(TestHub hub, int times)
 {
     public const string Discussion = "long-discussion", Committee = "long-meeting", Assembly = "large-meeting";
@@ -31,7 +31,8 @@ internal sealed class SizedLeague(TestHub hub, int times)
     private static readonly ParallelOptions AtOnce = new() { MaxDegreeOfParallelism = 64 };
     private static readonly string[] Cities = [.. Personas.Delegates.Select(one => one.City!)];
 
-    public static ImmutableArray<MemberId> CommitteeSeats => [.. Enumerable.Range(0, Year.Seats).Select(seat => AgedLeague.SeatOf(0, seat))];
+    public static ImmutableArray<MemberId> CommitteeSeats =>
+        [.. Enumerable.Range(0, Year.Seats).Select(seat => AgedLeague.SeatOf(0, seat))];
 
     public static ImmutableArray<MemberId> AssemblySeats => [Chair, .. Enumerable.Range(1, Cities.Length - 1).Select(Official)];
 
@@ -64,7 +65,8 @@ internal sealed class SizedLeague(TestHub hub, int times)
 
     public static string DatabaseIn(string folder) => $"Data Source={Path.Combine(folder, "collab.db")}";
 
-    public static string[] Settings(string database) => [$"--ConnectionStrings:Hub={database}", "--Demo:Enabled=true", "--Demo:Actors=false"];
+    public static string[] Settings(string database) =>
+        [$"--ConnectionStrings:Hub={database}", "--Demo:Enabled=true", "--Demo:Actors=false"];
 
     public static Task<MeasuredHost> StartHost(string database) => MeasuredHost.Start(Settings(database));
 
@@ -90,8 +92,8 @@ internal sealed class SizedLeague(TestHub hub, int times)
     {
         var department = await hub.Found(Department, "Large Department", GroupKind.Department);
         var assembly = await hub.Found("large-assembly", "Large Assembly");
-        await Each(times * Officials, i =>
-            Run(Official(i), new MemberCommand.Join(Invariant($"Council Member {(i / Cities.Length) + 1}"), Cities[i % Cities.Length], Duty.None)));
+        await Each(times * Officials, i => Run(Official(i),
+            new MemberCommand.Join(Invariant($"Council Member {(i / Cities.Length) + 1}"), Cities[i % Cities.Length], Duty.None)));
         await Run(department, new GroupCommand.FillSeat(Chair, Role.Chair));
         await Run(assembly, new GroupCommand.FillSeat(Chair, Role.Chair));
         await Run(department, new GroupCommand.FillSeat(AgedLeague.Member, Role.Member));
@@ -147,7 +149,8 @@ internal sealed class SizedLeague(TestHub hub, int times)
         var (meeting, rollCalls) = (new MeetingId(id), RollCallsOf(id, times));
         Task ByChair(MeetingCommand command) => Do(Chair, meeting, command);
 
-        await ByChair(new MeetingCommand.Schedule(group, "Long meeting", IsSpecial: false, Now.AddDays(4), new("1400 K Street", "", "", "", false)));
+        var place = new Place("1400 K Street, Sacramento", "", "", "", HasCaptions: false);
+        await ByChair(new MeetingCommand.Schedule(group, "Long meeting", IsSpecial: false, Now.AddDays(4), place));
         for (var item = 1; item <= rollCalls + 3; item++)
             await ByChair(new MeetingCommand.AddItem(new(ItemKind.Action, Invariant($"Work program, part {item}"), null, null, [])));
         await ByChair(new MeetingCommand.PostAgenda());
