@@ -165,6 +165,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await OnPage.Button(staff, "Staff note on AB 306: Add a note").PressAsync("Enter");
         await Expect(note).ToHaveValueAsync("Call the author");
         await OnPage.Press(staff, "Close");
+        await Expect(OnPage.Button(staff, "Staff note on AB 306: Add a note")).ToBeFocusedAsync();
 
         await ChooseInMenu(staff, "Priority", "Filter");
         await Expect(staff.Page.Locator(".column-filter[data-placed] input").First).ToBeFocusedAsync();

@@ -38,7 +38,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
     public async Task The_start_page_counts_the_league_and_every_page_of_the_sitemap_has_a_preview_and_leads_to_the_filings()
     {
         var welcome = await Anyone.Read("/");
-        Assert.Equal(["1 member cities", "1 policy committees", "1 regional divisions", "1 caucuses"], welcome.Says(".numbers a"));
+        Assert.Equal(["1 member city", "1 policy committee", "1 regional division", "1 caucus"], welcome.Says(".numbers a"));
         Assert.Empty(welcome.QuerySelectorAll("[action='/signin/demo']"));
 
         using var map = await Anyone.Open("/sitemap.xml");

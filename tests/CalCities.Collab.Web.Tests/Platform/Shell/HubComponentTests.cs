@@ -65,11 +65,11 @@ public sealed class HubComponentTests : BunitContext
         var panel = Open();
         failure = new TimeoutException();
 
-        await panel.Find("#press").ClickAsync(new());
+        await panel.InvokeAsync(() => panel.Find("#press").ClickAsync(new()));
         Assert.Equal(("The hub couldn’t finish that", ""), (Said, panel.Find("#pressed").TextContent));
 
         failure = null;
-        await panel.Find("#press").ClickAsync(new());
+        await panel.InvokeAsync(() => panel.Find("#press").ClickAsync(new()));
         Assert.Equal((null, "Done"), (Said, panel.Find("#pressed").TextContent));
     }
 
@@ -77,10 +77,10 @@ public sealed class HubComponentTests : BunitContext
     public async Task A_form_whose_call_fails_says_so_and_keeps_its_draft()
     {
         var panel = Open();
-        await panel.Find("#note").ChangeAsync(new() { Value = "Ask the author." });
+        await panel.InvokeAsync(() => panel.Find("#note").ChangeAsync(new() { Value = "Ask the author." }));
         failure = new SiloUnavailableException();
 
-        await panel.Find("form").SubmitAsync();
+        await panel.InvokeAsync(() => panel.Find("form").SubmitAsync());
 
         Assert.StartsWith("The hub couldn’t finish that.", panel.Find("form [role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal(("0", "1"), (panel.Find("form").GetAttribute("data-sent"), panel.Find("form").GetAttribute("data-answered")));
@@ -93,7 +93,7 @@ public sealed class HubComponentTests : BunitContext
         var panel = Open();
         failure = new InvalidOperationException("As a bug.");
 
-        await Assert.ThrowsAsync<InvalidOperationException>(() => panel.Find("#press").ClickAsync(new()));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => panel.InvokeAsync(() => panel.Find("#press").ClickAsync(new())));
     }
 
     private string? Said => notice.FindAll("h2") is [var heading] ? heading.TextContent : null;

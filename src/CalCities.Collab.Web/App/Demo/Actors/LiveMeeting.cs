@@ -1,6 +1,4 @@
-using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Voting;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Demo;
