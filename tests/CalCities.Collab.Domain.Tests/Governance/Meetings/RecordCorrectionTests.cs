@@ -69,7 +69,7 @@ public sealed class RecordCorrectionTests
 
         var after = undone.Log.Skip(Over.Log.Length).Aggregate(before, MeetingView.Fold);
         Assert.True(after.IsSitting);
-        Assert.Same(before.Session!.Results[0], after.Session!.Results[0]);
+        Assert.Same(Over.Now().Results[0], undone.Now().Results[0]);
         Assert.Same(before.Ballots[1], after.Ballots[1]);
     }
 
