@@ -9,6 +9,10 @@ internal static class Axe
 {
     private const string Check = """
         async ([everything, legible]) => {
+          // MudBlazor fades its menus and filters in, and half-faded text has too little contrast.
+          const fades = document.getAnimations().filter(one => one instanceof CSSTransition);
+          await Promise.allSettled(fades.map(fade => fade.finished));
+
           // A page that is too busy to ping its host loses its circuit. On a roll of 476, axe took 30 seconds, also when told to
           // exclude rows. It skips what is hidden, so rows that are built alike are hidden meanwhile.
           const shapeOf = row => [row, ...row.querySelectorAll('*')].map(({ tagName, className, attributes, textContent }) => [
