@@ -111,8 +111,14 @@
         const fields = shownForms().flatMap(fieldsOf).filter(one => given.has(nameOf(one)));
         const [ruledOut, others] = [fields.filter(isRuledOut), fields.filter(field => !isRuledOut(field))];
         if (notice().includes('was lost') !== ruledOut.length > 0) report.faults.push(`The wrong losses are named: “${notice()}”`);
-        for (const field of others.filter(one => valueIn(one) !== given.get(nameOf(one)) || !told.has(one))) {
+        const kept = others.filter(one => !reopensDraft(one));
+        for (const field of kept.filter(one => valueIn(one) !== given.get(nameOf(one)) || !told.has(one))) {
             report.faults.push(`${nameOf(field)} loses “${given.get(nameOf(field))}” as it goes live.`);
+        }
+
+        /** The walk also typed under this list's first choice, and the page goes back to a choice with a draft. @param {Field} field */
+        function reopensDraft(field) {
+            return field.querySelector('option[data-reopens]') !== null && told.has(field);
         }
 
         /** By another of the answers. @param {Field} field */
