@@ -20,8 +20,6 @@ internal sealed record TrackedBill(BillId Id, BillRow? Known, BillOutlook Outloo
     /// <summary>What the city has recorded or written, if it still holds.</summary>
     public CityPosition? Stated { get; init; }
 
-    public BillOutline Outline => new(Id, Known?.Subject ?? "", Known?.Authors ?? "");
-
     /// <summary>The latest session first, then as the Legislature numbers them.</summary>
     public (int Years, string Measure, int Session, int Number) Order =>
         (-int.Parse(Number.Years, CultureInfo.InvariantCulture), Number.Measure, Number.Session, Number.Number);

@@ -59,7 +59,7 @@ public sealed partial class BillTable
             await undoButton.FocusAsync();
         }
 
-        if (followedFor is not null && followedFor != WhatIsShown())
+        if (followedFor is not null && (followedFor != WhatIsShown() || leftOut?.SetEquals(UnwantedBills()) is false))
             await FollowAgain();
     }
 
@@ -154,6 +154,7 @@ public sealed partial class BillTable
     private Dictionary<BillId, Watch<PositionView>> positions = [];
     private ImmutableDictionary<MemberId, MemberRow> owners = ImmutableDictionary<MemberId, MemberRow>.Empty;
     private ImmutableArray<(MemberId Member, string Name)> people = [];
+    private HashSet<BillId>? leftOut;
     private string? followedFor, latestSession;
 
     [Inject] private BillQueries Bills { get; set; } = null!;
@@ -188,14 +189,22 @@ public sealed partial class BillTable
         known = await WatchIndex(BillQueries.Topic, name,
             async cancel => (await Bills.Named(bills, cancel)).ToImmutableDictionary(row => row.Id), (_, all) => all);
         hearings = await WatchIndex(HearingQueries.TopicOfAll, name, cancel => Hearings.ForOutlook(bills, today, cancel), (_, all) => all);
+        latestSession = (await Bills.Sessions(Gone)).FirstOrDefault();
+        await WatchPositions(bills);
+    }
+
+    /// <summary>Only of the rows that are shown, since the bills of earlier sessions pile up.</summary>
+    private async Task WatchPositions(ImmutableArray<BillId> bills)
+    {
+        var unwanted = UnwantedBills();
+        var shown = bills.RemoveAll(unwanted.Contains);
         Dictionary<BillId, Watch<PositionView>> watched = [];
-        foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(bills))
+        foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(shown))
             watched[bill] = await Watch(PositionId.Of(bill));
         Dictionary<BillId, Watch<BillView>> read = [];
-        foreach (var bill in watched.Keys.Union(StatedOn().Intersect(bills)))
+        foreach (var bill in watched.Keys.Union(StatedOn().Intersect(shown)))
             read[bill] = await Watch(bill);
-        (positions, texts) = (watched, read);
-        latestSession = (await Bills.Sessions(Gone)).FirstOrDefault();
+        (positions, texts, leftOut) = (watched, read, unwanted);
     }
 
     private Task<IndexWatch<ImmutableDictionary<BillId, CityPosition>>> WatchPositionsOf(CityId city)
@@ -225,8 +234,21 @@ public sealed partial class BillTable
         return [.. subjects.Where(subject => subject.Type == SubjectId.Bill).Select(subject => new BillId(subject.Key))];
     }
 
-    private bool IsEarlier(TrackedBill row) =>
-        row.Known?.State != BillState.UnderWay && string.CompareOrdinal(row.Id.Number?.Years, latestSession) < 0;
+    /// <summary>None where all bills are of earlier sessions, or the table would be empty.</summary>
+    private HashSet<BillId> EarlierBills()
+    {
+        var tracked = Tracked();
+        var earlier = tracked.Where(IsEarlier).ToHashSet();
+        return earlier.Count < tracked.Length ? earlier : [];
+    }
+
+    private HashSet<BillId> UnwantedBills() => showsEarlier ? [] : EarlierBills();
+
+    private bool IsEarlier(BillId bill) => known?.Result?.GetValueOrDefault(bill)?.State != BillState.UnderWay
+        && string.CompareOrdinal(bill.Number?.Years, latestSession) < 0;
+
+    private BillOutline OutlineOf(BillId bill) =>
+        known?.Result?.GetValueOrDefault(bill) is { } row ? new(bill, row.Subject, row.Authors) : new(bill, "", "");
 
     private bool IsFollowed(BillId bill) => following?.View?.Follows(SubjectId.Of(bill.Stream)) is true;
 
@@ -249,11 +271,11 @@ public sealed partial class BillTable
 
     private List<TrackedBill>? Rows()
     {
-        if (known?.Result is not { } bills)
+        if (known?.Result is not { } bills || leftOut is null)
             return null;
         var entries = (list?.View?.Entries ?? []).ToDictionary(entry => entry.Bill);
         var (now, dates) = (Clock.GetUtcNow(), calendar?.View ?? LegislativeCalendar.Empty);
-        return [.. Tracked().Select(RowOf).OrderBy(row => row.Order)];
+        return [.. Tracked().Except(leftOut).Select(RowOf).OrderBy(row => row.Order)];
 
         TrackedBill RowOf(BillId id)
         {

@@ -67,6 +67,23 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
         await Shows(desk, "tbody tr", "Select AB 12 AB 12 2027–28 trees Edit", "Select AB 9001 AB 9001 2025–26 trees Edit");
     }
 
+    [Fact, OwnHub]
+    public async Task A_bill_of_an_earlier_session_comes_with_its_position_when_it_is_asked_for()
+    {
+        var staff = await Hub.Join("staff", "Staff", null, Duty.Staff);
+        await Hub.Dispatcher.Execute(staff, PositionId.Of(SomeBills.Number.Id), new("take"),
+            new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 1"), Xunit.TestContext.Current.CancellationToken);
+        await DoOnce(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
+        await Send(new BillListCommand.Add([new(Again.Id)]));
+        await Hub.CaughtUp();
+        var desk = Open("league");
+        await Shows(desk, "tbody tr", "Select AB 12 AB 12 Edit");
+
+        await desk.InvokeAsync(() => desk.Find(".tracked label.check input").Change(true));
+
+        await Shows(desk, "tbody tr", "Select AB 12 AB 12 Edit", "Select AB 9001 AB 9001 Support Edit");
+    }
+
     [Theory]
     [InlineData("Analyst, Davis", false)]
     [InlineData("Our analyst", true)]
