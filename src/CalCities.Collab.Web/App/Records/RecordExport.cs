@@ -9,7 +9,10 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;
 
-/// <summary>Writes a record as a ZIP: threads to read (Markdown), the events themselves (JSON), and a note on what it is. Read from the log as it stood at one position, which the indexes have reached; a page of events is held at a time.</summary>
+/// <summary>
+/// Writes a record as a ZIP: threads to read (Markdown), the events themselves (JSON), and a note on what it is. It reads the log as it
+/// stood at one position, which the indexes have reached. It holds a page of events at a time, and these people's acts in meetings.
+/// </summary>
 internal sealed class RecordExport(
     RecordQueries records, MeetingQueries meetings, GroupQueries groups, FileStore files, Demonstration demo)
 {
@@ -22,7 +25,7 @@ internal sealed class RecordExport(
         var appointers = await SeenAppointers.Read(whose.Omitted is null ? reader : reader with { Seats = [] }, groups);
 
         List<(StreamId Stream, ThreadRecord? Thread)> chosen = [];
-        Dictionary<StreamId, UnannouncedBallots> unannounced = [];
+        Dictionary<StreamId, List<KeptEvent>> inMeetings = [];
         var unsearched = 0;
         foreach (var stream in await whose.Streams(records, cancel))
         {
@@ -32,7 +35,7 @@ internal sealed class RecordExport(
             if (thread is not null)
                 await thread.Survey(records.Events(stream, head, cancel));
             if (stream.Type == "meeting")
-                unannounced[stream] = await UnannouncedIn(stream, head, cancel);
+                inMeetings[stream] = await ActsInMeeting(stream, whose, head, cancel);
             if (!await Theirs(stream).AnyAsync(cancel))
                 continue;
             if (!await IsOnSubject(stream, thread))
@@ -81,12 +84,12 @@ internal sealed class RecordExport(
 
         IAsyncEnumerable<KeptEvent> TheirsOfAnyDay(StreamId stream)
         {
-            var (judge, hidden) = (whose.Begin(), unannounced.GetValueOrDefault(stream, UnannouncedBallots.None));
-            return from kept in records.Events(stream, head, cancel)
-                   where judge.IsTheirs(kept.Recorded) && (kept.Recorded.Position <= told || !hiding.Contains(stream))
-                   where whose.IsOwn || !hidden.Contains(kept.Recorded.Version)
-                   let shown = hidden.Redacted(kept.Recorded.Event) is { } redacted ? kept.With(redacted) : kept
-                   select shown with { Body = appointers.InEvent(shown.Body) };
+            var judge = whose.Begin();
+            var acts = inMeetings.GetValueOrDefault(stream)?.ToAsyncEnumerable()
+                ?? records.Events(stream, head, cancel).Where(kept => judge.IsTheirs(kept.Recorded));
+            return from kept in acts
+                   where kept.Recorded.Position <= told || !hiding.Contains(stream)
+                   select kept with { Body = appointers.InEvent(kept.Body) };
         }
 
         // Only words that the reader may know are searched, or trying subjects would reveal the others. An agenda is every member's.
@@ -122,9 +125,25 @@ internal sealed class RecordExport(
         return (told, hiding);
     }
 
-    private ValueTask<UnannouncedBallots> UnannouncedIn(StreamId meeting, long head, CancellationToken cancel) =>
-        records.Events(meeting, head, cancel).Select(kept => kept.Recorded.With((MeetingEvent)kept.Recorded.Event))
-            .AggregateAsync(UnannouncedBallots.None, (ballots, recorded) => ballots.After(recorded), cancel);
+    /// <summary>Without others' unannounced ballots. Most of a meeting is other people's acts, so it is read only once.</summary>
+    private async Task<List<KeptEvent>> ActsInMeeting(StreamId meeting, RecordOf whose, long head, CancellationToken cancel)
+    {
+        var (judge, hidden) = (whose.Begin(), UnannouncedBallots.None);
+        List<KeptEvent> acts = [];
+        await foreach (var kept in records.Events(meeting, head, cancel))
+        {
+            hidden = hidden.After(kept.Recorded.With((MeetingEvent)kept.Recorded.Event));
+            if (judge.IsTheirs(kept.Recorded))
+                acts.Add(kept);
+        }
+
+        return
+        [
+            .. from kept in acts
+               where whose.IsOwn || !hidden.Contains(kept.Recorded.Version)
+               select hidden.Redacted(kept.Recorded.Event) is { } redacted ? kept.With(redacted) : kept,
+        ];
+    }
 
     private static bool IsOfAgenda(object happened) => happened
         is MeetingEvent.Scheduled or MeetingEvent.ItemAdded or MeetingEvent.ItemChanged or MeetingEvent.ItemTakenOver;
