@@ -15,6 +15,11 @@ internal sealed class PaperFace
     /// <summary>"fi" stays two letters and no pair moves closer, so that every reader of PDF files finds the words.</summary>
     private static readonly Feature[] Plainly = [Feature.Parse("-liga"), Feature.Parse("-kern")];
 
+    private static readonly Language English = new("en");
+
+    /// <summary>Making one for each word took nearly half of a long paper's time.</summary>
+    private static readonly ThreadLocal<HarfBuzzSharp.Buffer> Buffers = new(() => new());
+
     private readonly Face face;
     private readonly Font shaper;
     private readonly float unit;
@@ -61,10 +66,11 @@ internal sealed class PaperFace
     /// <summary>A stretch of a line in this face, at size 1. The rest of the line tells letters at its edges whether to join.</summary>
     public Glyphs Shape(string line, Stretch stretch)
     {
-        using var buffer = new HarfBuzzSharp.Buffer();
+        var buffer = Buffers.Value!;
+        buffer.ClearContents();
         buffer.AddUtf16(line, stretch.Start, stretch.Length);
         buffer.Direction = stretch.IsRightToLeft ? Direction.RightToLeft : Direction.LeftToRight;
-        buffer.Language = new Language("en");
+        buffer.Language = English;
         buffer.GuessSegmentProperties();
         shaper.Shape(buffer, Plainly);
 
