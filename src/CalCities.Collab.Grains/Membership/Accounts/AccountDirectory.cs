@@ -69,9 +69,8 @@ public sealed class AccountDirectory
         return [.. ids.Select(id => new MemberId(id))];
     }
 
-    /// <summary>Those of these people whom the hub knows.</summary>
-    public Task<ImmutableArray<AccountRow>> Of(IEnumerable<MemberId> members, CancellationToken cancel = default) =>
-        Rows([.. members.Select(member => member.Value)], cancel);
+    /// <summary>Everyone in the list of members.</summary>
+    public Task<ImmutableArray<AccountRow>> All(CancellationToken cancel = default) => Rows(ids: null, cancel);
 
     /// <summary>One person.</summary>
     public async Task<AccountRow?> Of(MemberId member, CancellationToken cancel = default) => (await Rows([member.Value], cancel)).FirstOrDefault();
@@ -93,20 +92,22 @@ public sealed class AccountDirectory
     private Task Note(string sql, MemberId member, DateTimeOffset at) => database.Write((connection, transaction) =>
         connection.ExecuteAsync(sql, new { id = member.Value, at = at.ToUnixTimeMilliseconds() }, transaction));
 
-    private async Task<ImmutableArray<AccountRow>> Rows(string[] ids, CancellationToken cancel)
+    /// <param name="ids">Null for everyone.</param>
+    private async Task<ImmutableArray<AccountRow>> Rows(string[]? ids, CancellationToken cancel)
     {
+        string Where(string column) => ids is null ? "" : $"where {Dialect.Among(database.IsPostgres, column, "@ids")}";
+
         var accounts = (await database.Read(connection => connection.QueryAsync<(string Id, string? Email, long? Invited, long? SignedIn)>(
-            $"select id, email, invited, signed_in from accounts where {Dialect.Among(database.IsPostgres, "id", "@ids")}", new { ids }), cancel))
+            $"select id, email, invited, signed_in from accounts {Where("id")}", new { ids = ids ?? [] }), cancel))
             .ToDictionary(account => account.Id, StringComparer.Ordinal);
-        var named = "select member, name, office, city, cast(duty as bigint), merged_into from members_list where "
-            + Dialect.Among(database.IsPostgres, "member", "@ids");
+        var named = $"select member, name, office, city, cast(duty as bigint), merged_into from members_list {Where("member")}";
         var people = (await database.Read(names =>
                 names.QueryAsync<(string Member, string? Name, string Office, string? City, long Duty, string? Into)>(
-                    named, new { ids }), cancel))
+                    named, new { ids = ids ?? [] }), cancel))
             .ToDictionary(person => person.Member, StringComparer.Ordinal);
         return
         [
-            .. from id in ids
+            .. from id in ids ?? [.. people.Keys]
                let account = accounts.GetValueOrDefault(id)
                let person = people.GetValueOrDefault(id)
                where account.Id is not null || person.Member is not null

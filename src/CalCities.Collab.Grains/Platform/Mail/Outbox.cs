@@ -45,9 +45,8 @@ public interface IOutbox
     /// <summary>Why they wait: the ten most common reasons, the most common first.</summary>
     Task<ImmutableArray<WaitingMails>> WhyWaiting(CancellationToken cancel = default);
 
-    /// <summary>The newest mail of a kind to each of these members; those who got none are missing.</summary>
-    Task<ImmutableDictionary<MemberId, MailRow>> Newest(
-        string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default);
+    /// <summary>The newest mail of a kind to each member who got one.</summary>
+    Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, CancellationToken cancel = default);
 }
 
 /// <inheritdoc cref="IOutbox"/>
@@ -126,13 +125,11 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         return [.. reasons.Select(reason => new WaitingMails(reason.Why, (int)reason.Count))];
     }
 
-    public async Task<ImmutableDictionary<MemberId, MailRow>> Newest(
-        string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
+    public async Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, CancellationToken cancel = default)
     {
         await using var connection = await state.Connections.OpenConnectionAsync(cancel);
         var rows = await connection.QueryAsync<Row>(
-            $"select {Columns} from outbox where kind = @kind and {Dialect.Among(state.IsPostgres, "member", "@ids")} order by made",
-            new { kind, ids = members.Select(member => member.Value).ToArray() });
+            $"select {Columns} from outbox where kind = @kind and member <> '' order by made", new { kind });
         return rows.GroupBy(row => new MemberId(row.Member)).ToImmutableDictionary(mails => mails.Key, mails => mails.Last().ToMailRow());
     }
 

@@ -330,7 +330,7 @@ public abstract partial class MailContract(SharedHub shared) : IAsyncLifetime
             await Outbox.Send(Mail($"clerk{n}@davis.example") with { Kind = "digest" });
     }
 
-    private async Task<MailRow> Newest() => (await Outbox.Newest("sign-in", [new("m-1")], Ending))[new("m-1")];
+    private async Task<MailRow> Newest() => (await Outbox.Newest("sign-in", Ending))[new("m-1")];
 
     private async Task<string?> Body()
     {

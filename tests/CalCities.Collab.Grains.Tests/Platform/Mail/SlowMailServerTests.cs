@@ -26,7 +26,7 @@ public sealed class SlowMailServerTests
         await outbox.Send(new(new("m-2"), "sign-in", "mayor@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
         await server.Next();
 
-        var first = (await outbox.Newest("sign-in", [new("m-1")]))[new("m-1")];
+        var first = (await outbox.Newest("sign-in"))[new("m-1")];
         Assert.Equal((MailState.Sent, 1), (first.State, first.Tries));
         Assert.Equal(["clerk@davis.example", "mayor@davis.example"], server.Offered);
     }

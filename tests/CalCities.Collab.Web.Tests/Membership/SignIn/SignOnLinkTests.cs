@@ -30,7 +30,7 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
         var linked = await browser.Press(asked, Confirm);
 
         Assert.Equal("/", await SignOnElsewhere());
-        var notices = await host.Services.GetRequiredService<IOutbox>().Newest("sign-on", [clerk]);
+        var notices = await host.Services.GetRequiredService<IOutbox>().Newest("sign-on");
         Assert.Equal($"clerk@{subject}.example", notices[clerk].To);
         await browser.Press(linked, "Unlink");
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOnElsewhere());
