@@ -48,12 +48,13 @@ public static class SearchText
         [.. Of(Accents.Composed(typed ?? "")).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(MaxWords)];
 
     /// <summary>Whether a text holds each of the <see cref="Words"/> of a search.</summary>
-    public static bool Holds(string text, string[] words)
+    public static bool Holds(string text, string[] words) => words.Length == 0 || Matcher(words)(Of(text));
+
+    /// <summary>The same for many texts that have been through <see cref="Of"/>.</summary>
+    public static Func<string, bool> Matcher(string[] words)
     {
-        if (words.Length == 0)
-            return true;
-        var compared = Of(text);
-        return Fragments(words).All(either => either.Any(fragment => compared.Contains(fragment, StringComparison.Ordinal)));
+        string[][] fragments = [.. Fragments(words)];
+        return compared => fragments.All(either => either.Any(fragment => compared.Contains(fragment, StringComparison.Ordinal)));
     }
 
     /// <summary>
