@@ -11,6 +11,8 @@ namespace CalCities.Collab.Rosters;
 /// <summary>Staff upload a roster or edit one row, answer the preview's questions, apply it, and undo it.</summary>
 public sealed partial class RostersPage
 {
+    private const int MaxNamed = 500;
+
     private RosterDraft draft = new("");
     private RosterPreview? preview;
     private bool isGone;
