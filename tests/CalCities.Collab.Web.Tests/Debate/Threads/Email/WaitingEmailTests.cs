@@ -123,14 +123,18 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         await browser.Press(await browser.Read((await later.Send(later.Email.Reply("Off the record, yes."))).Link), "Discard");
 
         own.Clock.Later = TimeSpan.FromHours(25);
-        Assert.Equal(["Reminder: Check your reply before it is posted"], (await later.NewEmails()).Select(email => email.Subject));
+        Assert.Equal(["Reminder: Check your reply before it is posted"], await SubjectsOnReplies());
         own.Clock.Later = TimeSpan.FromHours(95);
-        Assert.Empty(await later.NewEmails());
+        Assert.Empty(await SubjectsOnReplies());
         var page = await browser.Read(link);
         own.Clock.Later = TimeSpan.FromHours(97);
 
         Assert.Equal(["This link doesn’t work"], (await browser.Press(page, "Post my reply")).Says("h1"));
         Assert.Empty(await later.Replies());
+
+        // A day later her digest is due too, and goes out whenever the mail loop gets to it.
+        async Task<IEnumerable<string>> SubjectsOnReplies() =>
+            (await later.NewEmails()).Select(email => email.Subject).Where(subject => subject.Contains("reply", StringComparison.Ordinal));
     }
 
     [Fact]
