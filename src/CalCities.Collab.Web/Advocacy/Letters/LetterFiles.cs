@@ -30,8 +30,9 @@ public static class LetterFiles
 
         void Map(string file, string type, Func<Paper, PaperPress, byte[]> bytes) =>
             app.MapGet($"/letters/{{bill}}/{{city}}/{{number}}/{file}", async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock, string bill, string city, string number) =>
-                await Look(topics, http, CityLettersId.Of(new(city), new(bill)), number, clock) is not { } paper ? new RefusalResult(LetterRefusals.NoSuchLetter.Sentence, StatusCodes.Status404NotFound)
-                : Results.File(bytes(paper, press), type, $"{bill}-{city}-{file}"));
+                await Look(topics, http, CityLettersId.Of(new(city), new(bill)), number, clock) is not { } paper
+                    ? new RefusalResult(LetterRefusals.NoSuchLetter.Sentence, StatusCodes.Status404NotFound)
+                    : Results.File(bytes(paper, press), type, $"{bill}-{city}-{file}"));
 
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.
         app.MapPost("/letters/{bill}/record", async (HttpContext http, IFormCollection form, LetterQueries letters, LiveTopics topics, PaperPress press, IAudit audit, TimeProvider clock, string bill) =>
