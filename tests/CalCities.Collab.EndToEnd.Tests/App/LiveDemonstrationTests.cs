@@ -124,10 +124,10 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Next("Watch the hearing", picture: "3-position");
         await Expect(main).ToContainTextAsync("Your Assemblymember for District 12 voted aye on SB 594");
         await Picture("4-hearing");
-        await Expect(guide).ToContainTextAsync("Last stop.");
+        await Expect(guide).ToContainTextAsync("Tour done.");
         Assert.Empty(await phone.SeriousBarriers());
         await phone.Page.GotoAsync("/help");
-        await Expect(guide).ToContainTextAsync(new Regex("Last stop|Tour done"));
+        await Expect(guide).ToContainTextAsync("Tour done.");
 
         async Task Next(string name, string? picture)
         {

@@ -57,4 +57,7 @@ public sealed record TourStep(int Number, string Lead, string Words)
 
     /// <summary>The tour can't go on, so the guide offers to begin it again.</summary>
     public bool StartsOver { get; init; }
+
+    /// <summary>It ends while she watches a hearing. That page has no circuit, so the browser asks for the step again.</summary>
+    public bool IsWaiting { get; init; }
 }

@@ -9,7 +9,7 @@ using static System.FormattableString;
 namespace CalCities.Collab.Demo;
 
 /// <summary>The next step of a tour, from what has happened since it began and the address that the visitor is at.</summary>
-/// <param name="reached">The furthest step that she was shown. No step has a lower number.</param>
+/// <param name="reached">The furthest step that she was shown. Only a chair's steps go back, when she undoes one.</param>
 internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourStep? reached)
 {
     public const string ReviewPage = "/admin/review";
@@ -17,8 +17,8 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
     /// <summary>The bill on which the staff tour takes a position.</summary>
     public static readonly BillId Advised = new("202520260AB1018");
 
-    /// <summary>The longer tours have four steps. The story's then stops at the hearing, before its end.</summary>
-    private const int Steps = 4, LastStop = 5;
+    /// <summary>The longer tours have four steps. The story has a fifth, at the hearing.</summary>
+    private const int Steps = 4, LastStep = 5;
 
     private const string BackToMeeting = "Back to the meeting";
 
@@ -35,7 +35,7 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
     public TourStep OfStory(ThreadView? debate, MeetingView? meeting, PositionView? position, HearingView? hearing)
     {
         var vote = Story.Vote(position) is { } last && last.At > taken.Since ? last : null;
-        if (vote is not null || HasFailed(meeting) || Furthest >= LastStop)
+        if (vote is not null || HasFailed(meeting) || Furthest >= LastStep)
             return AfterTheVote(vote, position, hearing?.Find(Story.Bill));
         if (meeting is { IsSitting: false } && !HasVoted(meeting))
             return Adjourned;
@@ -133,15 +133,14 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
         if (taken.Hearing is null)
             return NoActors;
         var page = $"/hearings/{taken.Hearing}";
-        var hasArrived = IsAt(page) || Furthest >= LastStop;
+        var hasArrived = IsAt(page) || Furthest >= LastStep;
         if (heard is { IsDone: true } && (heard.Last!.At > taken.Since || hasArrived))
             return Done("Your legislator has voted.");
         var watch = LinkTo(page, "Watch the hearing");
-        // A hearing's page has no circuit, so these words stay there before and after the roll call.
         if (hasArrived)
         {
             const string Words = "Watch the hearing’s roll call. The tour ends with your legislator’s vote.";
-            return UnlessDone(new(LastStop, "Last stop", Words) { Link = watch });
+            return UnlessDone(new(LastStep, "Last step", Words) { Link = watch, IsWaiting = watch is null });
         }
 
         if (vote is not { Standing: ResolutionStatus.Adopted })
@@ -178,8 +177,9 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
 
     private TourStep Step(int number, string words, (string, string)? link = null)
     {
-        var shown = Math.Max(number, Furthest);
-        return UnlessDone(new(shown, Invariant($"Step {shown} of {Steps}"), words) { Link = link });
+        var shown = taken.Tour == Tour.Chair ? number : Math.Max(number, Furthest);
+        var count = taken.Tour == Tour.Story ? LastStep : Steps;
+        return UnlessDone(new(shown, Invariant($"Step {shown} of {count}"), words) { Link = link });
     }
 
     private TourStep Step(int number, string words, string page, string link) => Step(number, words, LinkTo(page, link));

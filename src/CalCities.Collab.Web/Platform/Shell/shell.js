@@ -270,13 +270,13 @@ on('hashchange', ({ oldURL, newURL }) => {
 on('click', ({ target }) => { if (target.closest('a[href*="#"]')?.hash) revealAgain(); });
 reveal();
 
-// A part of a page that says it changes by itself (an import) is fetched again while it says so.
+// A part of a page that says it changes by itself (an import, a tour's last step) is fetched again while it says so.
 setInterval(async () => {
     const part = document.querySelector('[data-renews]');
     if (!part || document.hidden) return;
     const answer = await fetch(location.pathname).catch(() => null);
     const now = answer?.ok && new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById(part.id);
-    if (now) part.replaceWith(now);
+    if (now && !now.isEqualNode(part)) part.replaceWith(now);
 }, 2000);
 
 // "Saved." is not true of what is typed afterward. It goes until the form has something new to say.
