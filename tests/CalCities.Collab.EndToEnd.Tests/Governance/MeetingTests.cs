@@ -61,7 +61,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         await Press(recused, "I am in the room");
         await Press(chair, "I am in the room");
         await CheckInByTheClerk(clerk, WithoutDevice);
-        await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
+        await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed (21 vacant)")).ToBeVisibleAsync();
         await Look("roll", chair, clerk, phone);
         await Press(chair, "Call to order");
         await Press(chair, "Yes, call to order now");

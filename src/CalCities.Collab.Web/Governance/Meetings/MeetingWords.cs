@@ -177,6 +177,10 @@ internal static class MeetingWords
     public const string HiddenBallots = "The tally was hidden when this vote was voided, so its ballots are not shown.";
 
     /// <summary>The one sentence in which every page tells the quorum.</summary>
-    public static string Quorum(Session session) =>
-        $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {session.Roll.AllSeats} present, {session.QuorumNeeded} needed";
+    public static string Quorum(Session session)
+    {
+        var (seats, vacant) = (session.Roll.AllSeats, session.Roll.AllSeats - session.Roll.Filled);
+        return $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {seats} present, {session.QuorumNeeded} needed"
+            + (vacant > 0 ? $" ({vacant} vacant)" : "");
+    }
 }
