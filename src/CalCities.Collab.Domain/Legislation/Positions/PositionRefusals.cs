@@ -7,7 +7,9 @@ public static class PositionRefusals
     public static readonly Refusal OnlyByVote = new("OnlyByVote", "A committee's recommendation and the Board's decision come from their votes: put it on an agenda.");
     public static readonly Refusal OnlyTheLegislature = new("OnlyTheLegislature", "A bill's outcome comes from the Legislature's own records.");
     public static readonly Refusal OnlyItsChair = new("OnlyItsChair", "The chair or vice chair of the body that decided this can put it before the body again.");
-    public static readonly Refusal BadWords = new("BadWords", $"Choose a position. Support if amended and Oppose unless amended need a condition, in up to {PositionDecider.MaxWordsLength} characters.");
+    public static readonly Refusal BadWords = new("BadWords",
+        $"Support if amended and Oppose unless amended need a condition, in up to {PositionDecider.MaxWordsLength} characters. "
+        + "Enter one, or choose another position.");
     public static readonly Refusal AnalysisTooLong = new("AnalysisTooLong",
         $"An analysis can have up to {PositionDecider.MaxAnalysisLength} characters. Attach a longer one to the agenda item.");
     public static readonly Refusal PolicyMissing = new("PolicyMissing", $"Cite the existing policy that settles this position, in up to {PositionDecider.MaxWordsLength} characters.");
