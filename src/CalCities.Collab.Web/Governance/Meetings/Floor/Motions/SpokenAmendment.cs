@@ -93,7 +93,7 @@ public sealed class SpokenAmendment
         var words = string.Join(@"\s+", struck.Split(' ').Select(Regex.Escape));
         var pattern = $@"(?!(?<=\w|\d[.,])\w){words}(?!(?<=\w)(?:\w|[.,]\d))";
         const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
-        return struck.Length == 0 ? [] : Regex.Matches(AsTyped(text), pattern, Options, TimeSpan.FromSeconds(1)).ToList();
+        return struck.Length == 0 ? [] : Regex.Matches(AsTyped(text), pattern, Options, Regex.InfiniteMatchTimeout).ToList();
     }
 
     /// <summary>Word and phones curl quotes and lengthen dashes, and other keyboards don't. Every character keeps its place.</summary>
