@@ -209,8 +209,7 @@ public sealed partial class League
             return;
         var mayor = Mayors[how % 4];
         var fact = new RecordCorrection.Ballot(wrong.Number, mayor, wrong.Ballots[mayor] ? Choice.No : Choice.Yes);
-        var isClose = wrong.Yes - wrong.No is > -3 and < 3;
-        if (isClose || !Try(Room.Meeting.Stream, new MeetingCommand.ProposeCorrection(fact, "Misheard"), Clerk))
+        if (wrong.IsClose || !Try(Room.Meeting.Stream, new MeetingCommand.ProposeCorrection(fact, "Misheard"), Clerk))
             return;
         Must(Room.Meeting.Stream, new MeetingCommand.ConfirmCorrection(Room.Record[^1].Version, Results: 0), Chair);
         wrong.Ballots[mayor] = !wrong.Ballots[mayor];

@@ -33,7 +33,12 @@ public sealed class TakenVote(GroupId body, MeetingId meeting, int number, State
 
     public int Yes => Ballots.Values.Count(isYes => isYes);
     public int No => Ballots.Count - Yes;
-    public bool Passed => NeedsTwoThirds ? 3 * Yes >= 2 * Ballots.Count : Yes > No;
+    public bool Passed => PassesWith(Yes);
+
+    /// <summary>One changed ballot could turn it.</summary>
+    public bool IsClose => PassesWith(Yes - 1) != PassesWith(Yes + 1);
+
+    private bool PassesWith(int yes) => NeedsTwoThirds ? 3 * yes >= 2 * Ballots.Count : 2 * yes > Ballots.Count;
 
     private bool NeedsTwoThirds => (body == GroupId.Board || body == GroupId.Assembly)
         && motion is { Kind: MotionKind.Main or MotionKind.Substitute, Words.Position: not null }
