@@ -42,6 +42,7 @@ internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisp
         if (!visitors.TryGetValue(persona, out var visitor))
         {
             visitors[persona] = visitor = await chromium.Visit(hub.Address);
+            visitor.Forgive(PagesTests.ScriptInEmail);
             if (persona != Nobody)
                 await visitor.SignIn(persona, "/health/live");
         }

@@ -7,6 +7,9 @@ namespace CalCities.Collab;
 /// <remarks>A page grows with what it lists, so these tests have a demonstration of their own, and add nothing to it.</remarks>
 public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
 {
+    /// <summary>The frame of an email's preview runs no script, not even the tests' own.</summary>
+    internal const string ScriptInEmail = "Blocked script execution in 'about:srcdoc'";
+
     private const string Bill = "202520260AB306";
 
     /// <summary>Who opens which addresses. After an arrow: the first link on that page that begins so.</summary>
@@ -87,8 +90,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         await using var visitor = await chromium.Visit(hub.Address);
         if (persona != "nobody")
             await visitor.SignIn(persona, "/health/live");
-        // The frame of an email's preview runs no script, not even the test's own.
-        visitor.Forgive("Blocked script execution in 'about:srcdoc'");
+        visitor.Forgive(ScriptInEmail);
         List<string> faults = [];
         foreach (var page in Pages[persona])
         {
@@ -196,8 +198,10 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
         for (var presses = 0; presses < Effort.Of(gate: 6, full: 12); presses++)
         {
             await visitor.Page.Keyboard.PressAsync("Tab");
+            // In a frame, the outline is on the link that has the focus.
             Assert.Null(await visitor.Page.EvaluateAsync<string?>("""
-                (at => at === document.body || getComputedStyle(at).outlineStyle !== 'none' ? null : at.outerHTML)(document.activeElement)
+                (at => at.matches('body, iframe') || getComputedStyle(at).outlineStyle !== 'none' ? null : at.outerHTML)
+                    (document.activeElement)
                 """));
         }
     }
