@@ -17,7 +17,7 @@ internal sealed class PaperFace
 
     private static readonly Language English = new("en");
 
-    /// <summary>Making one for each word took nearly half of a long paper's time.</summary>
+    /// <summary>A long paper would otherwise make and free one for each word.</summary>
     private static readonly ThreadLocal<HarfBuzzSharp.Buffer> Buffers = new(() => new());
 
     private readonly Face face;
