@@ -41,6 +41,29 @@ public sealed class FormTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task What_is_typed_early_stays_although_the_choice_before_it_fills_in_that_field()
+    {
+        await using var staff = await chromium.Visit(hub.Address, new(ReadsWhilePrerendering: true));
+        await staff.Page.AddInitScriptAsync(HoldsTheCircuit);
+        await staff.SignIn("staff", "/health/live");
+        await Polling.Until("the group comes with its form", async () =>
+        {
+            await staff.Page.GotoAsync("/groups/eq?tab=settings");
+            return await staff.Page.Locator("#appointer option:has-text('East Bay')").CountAsync() > 0;
+        });
+        await Open(staff, "Seats per appointer");
+        var division = await staff.Page.Locator("#appointer option:has-text('East Bay')").GetAttributeAsync("value");
+        await staff.Page.Locator("#appointer").SelectOptionAsync(division!);
+        await staff.Page.Locator("#allotted").FillAsync("7");
+
+        await staff.Page.EvaluateAsync("letGo()");
+
+        await Expect(staff.Page.Locator("[data-echoes='1']")).ToBeAttachedAsync();
+        await Expect(staff.Page.Locator("#allotted")).ToHaveValueAsync("7");
+        await staff.Leave();
+    }
+
+    [Fact]
     public async Task An_early_choice_that_the_live_page_no_longer_offers_is_named()
     {
         await using var staff = await BeforeLive("biggs");

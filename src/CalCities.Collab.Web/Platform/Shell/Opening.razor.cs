@@ -8,7 +8,7 @@ namespace CalCities.Collab.Shell;
 public sealed partial class Opening : HubComponent, IDisposable
 {
     private long began;
-    private int reading;
+    private int reading, echoes;
     private string path = "";
     private bool isOpen;
 
@@ -45,6 +45,9 @@ public sealed partial class Opening : HubComponent, IDisposable
 
     // What begins to read later, such as a dialog, must not hide the page.
     protected override void OnAfterRender(bool firstRender) => isOpen |= RendererInfo.IsInteractive && reading == 0;
+
+    /// <summary>Tells first-look.js that the circuit has taken the events before this one.</summary>
+    private void Echo() => echoes++;
 
     /// <summary>Called before the router draws the next page. A tab or a filter stays on its page.</summary>
     private void Moved(object? sender, LocationChangedEventArgs to)

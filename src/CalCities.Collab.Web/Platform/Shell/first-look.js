@@ -115,9 +115,31 @@
     if (field.type === 'radio' && !field.checked) return true;
     if (!twin || twin.matches(`:is(${controls}):disabled`) || field.validity?.badInput) return false;
     if (twin.options && ![...twin.options].some(option => option.value === field.value)) return false;
-    twin[property] = field[property];
-    for (const type of ['input', 'change']) twin.dispatchEvent(new Event(type, { bubbles: true }));
+    enter(twin, property, field[property]);
     return true;
+  }
+
+  function enter(field, property, value) {
+    field[property] = value;
+    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
+  }
+
+  /**
+   * A choice can fill in another field, and the hub's answer then covers what she typed there afterward. The hub has her text and takes
+   * it to be on the page, so it would record one thing and show another. Her text is put back once the hub has heard all entries.
+   */
+  function keepTextAfterChoices() {
+    const fields = [...entered], isChoice = field => field.matches(`select, ${controls}`), choice = fields.findIndex(isChoice);
+    const twins = choice < 0 ? [] : fields.slice(choice).filter(field => !isChoice(field)).map(twinOf).filter(Boolean);
+    const texts = new Map(twins.map(twin => [twin, twin.value])), mark = live.querySelector(':scope > [data-complete]');
+    if (!texts.size || !mark) return;
+    for (const twin of twins) twin.addEventListener('input', () => texts.delete(twin), { once: true });
+    const echo = new MutationObserver(() => {
+      echo.disconnect();
+      for (const [twin, text] of texts) if (twin.isConnected && twin.value !== text) enter(twin, 'value', text);
+    });
+    echo.observe(mark, { attributes: true });
+    mark.dispatchEvent(new Event('select', { bubbles: true }));
   }
 
   /** The names of the fields whose entries could not be kept. */
@@ -171,6 +193,7 @@
       else twinOf(target)?.removeAttribute(name);
     }
     for (const field of entered) if (field.isConnected && !carry(field)) lost.add(nameOf(field));
+    keepTextAfterChoices();
     const lists = [...entered].filter(field => field.matches('select')).map(twinOf);
     carryFocus(focused);   // before its field goes, or a phone would put its keyboard away
     first.remove();
