@@ -57,6 +57,8 @@ public static class MeetingRefusals
         + "Move what is left of the calendar again, or move to reconsider.");
     public static readonly Refusal NotConsent = new("NotConsent",
         "Only a consent item can be pulled, and only before the vote on the consent calendar.");
+    public static readonly Refusal CalendarIsReconsidered = new("CalendarIsReconsidered",
+        "A motion to reconsider the consent calendar is pending. Pull the item after that vote.");
     public static readonly Refusal BegunAlready = new("BegunAlready",
         "The meeting has been called to order: it can't be moved or canceled, and its roll can't be reopened. Adjourn it instead.");
     public static readonly Refusal NotSitting = new("NotSitting", "The meeting has not begun. The chair or clerk opens the roll first.");

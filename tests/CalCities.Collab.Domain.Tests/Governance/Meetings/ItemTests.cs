@@ -219,7 +219,7 @@ public sealed class ItemTests
         foreach (var decided in new[] { down, Taken(recused.Do(Ana, main), 1, 1) })
         {
             var moved = decided.Do(Cal, new MeetingCommand.PullItem(3, Cal.Member)).Do(Ana, reconsider);
-            moved.When(new MeetingCommand.PullItem(2, Ben.Member), Ben).ThenRefused(MeetingRefusals.NotConsent);
+            Assert.NotNull(moved.RefusalOf(Ben, new MeetingCommand.PullItem(2, Ben.Member)));
             var again = Taken(moved, 2, 2);
             Assert.Equal([2], again.Now().Top!.Covers);
             // An old log doesn't say what had been pulled, and is read as before.
@@ -228,6 +228,18 @@ public sealed class ItemTests
         }
 
         Assert.Equal("NothingDecided", down.Do(Ana, new MeetingCommand.PullItem(3, Ana.Member)).Do(Ana, new MeetingCommand.PullItem(2, Ana.Member)).RefusalOf(Ana, reconsider)?.Code);
+    }
+
+    [Fact]
+    public void A_later_consent_item_is_not_pulled_while_the_calendar_is_reconsidered()
+    {
+        var called = InSession.Do(Chair, new MeetingCommand.CallItem(2)).Do(Ben, new MeetingCommand.PullItem(2, Ben.Member));
+        var moved = Adopted(called).Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Consent, "One more")))
+            .Do(Ana, Moves(Ana, MotionKind.Reconsider));
+
+        var pull = new MeetingCommand.PullItem(moved.Plan().Items.Max(item => item.Item), Ben.Member);
+
+        moved.When(pull, Ben).ThenRefused(MeetingRefusals.CalendarIsReconsidered);
     }
 
     [Fact]

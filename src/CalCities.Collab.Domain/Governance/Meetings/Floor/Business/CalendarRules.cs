@@ -16,8 +16,8 @@ internal static class CalendarRules
             return MeetingRefusals.NotConsent;
         if (context.Plan.Pulled.Contains(c.Item))
             return Decision<MeetingEvent>.Accept();
-        if (IsBeingReconsidered(context.Session, c.Item))
-            return MeetingRefusals.NotConsent;
+        if (IsBeingReconsidered(context.Session))
+            return MeetingRefusals.CalendarIsReconsidered;
         var pulled = new MeetingEvent.ItemPulled(c.Item, c.Seat);
         if (context.Business.MotionCovering(c.Item) is not { } calendar)
             return pulled;
@@ -59,6 +59,7 @@ internal static class CalendarRules
     private static bool IsOpenConsent(MeetingContext context, AgendaItem item) =>
         item.Text.Kind == ItemKind.Consent && !context.Business.IsFinished(item.Item);
 
-    private static bool IsBeingReconsidered(Session session, int item) =>
-        session.Business.IsPending(MotionKind.Reconsider) && Decisions.Last(session)?.Motion.Covers.Contains(item) == true;
+    /// <summary>Pulling even another item could end the calendar, and leave that motion nothing to reopen.</summary>
+    private static bool IsBeingReconsidered(Session session) =>
+        session.Business.IsPending(MotionKind.Reconsider) && Decisions.Last(session) is { Motion.Covers.IsEmpty: false };
 }
