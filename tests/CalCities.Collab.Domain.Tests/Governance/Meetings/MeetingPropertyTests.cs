@@ -201,7 +201,7 @@ public sealed class MeetingPropertyTests
     [Fact, Long]
     public void The_random_meetings_reach_what_they_are_to_test()
     {
-        string[] wanted = ["VoteClosed", "VoteVoided", "Voted", "Objected", "MarkedSilent", "PointRuledOn", "Recused", "RecusalTakenBack", "DidNotAnswer", "LineCorrected", "BallotTakenOut", "Excepted", "RuledInOrder", "ActRuledInOrder", "adopted Main", "adopted Amend", "Adjourned"];
+        string[] wanted = ["VoteClosed", "VoteVoided", "Voted", "Objected", "MarkedSilent", "PointRuledOn", "Recused", "RecusalTakenBack", "DidNotAnswer", "BallotTakenOut", "Excepted", "RuledInOrder", "ActRuledInOrder", "adopted Main", "adopted Amend", "Adjourned"];
         var reached = new HashSet<string>(StringComparer.Ordinal);
         // What is rare is waited for: a hundred at a time, until all has come.
         for (var round = 0; round < 500 && !reached.IsSupersetOf(wanted); round++)

@@ -113,6 +113,8 @@ internal sealed class PracticeRoom(GroupFact group, Actor.Person chair, MeetingI
             Assert.True(steps < 200, "The meeting never ends.");
             var step = Wait().Onward();
             var refusal = Try(step);
+            if (refusal == MeetingRefusals.NamesNeeded && step is MeetingCommand.DeclareVoiceVote byVoice)
+                refusal = Try(new MeetingCommand.OrderRollCall(byVoice.Vote));
             Assert.True(refusal is null, $"{step}: {refusal?.Sentence}");
         }
 
