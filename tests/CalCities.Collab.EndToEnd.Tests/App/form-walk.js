@@ -37,7 +37,7 @@
     const nameOf = field => `“${wordsOf(field.form)}”: ${isBox(field) || !field.id ? wordsOf(field.closest('label')) : field.id}`;
     /** @param {HTMLElement} form */
     const fieldsOf = form => /** @type {Field[]} */ (all('select, textarea, input:not([type="hidden"], [type="file"])', form))
-        .filter(field => field.form === form && !field.disabled);
+        .filter(field => field.form === form && !field.matches(':disabled'));
     /** @param {HTMLElement[]} forms */
     const valuesIn = forms => new Map(forms.flatMap(fieldsOf).map(field => [nameOf(field), valueIn(field)]));
     /** @param {HTMLElement} form */
@@ -60,7 +60,8 @@
         throw new Error(`Gave up waiting for ${what} at ${location.href}. ${report.faults.join(' ')}`);
     }
 
-    const loading = '#first-look, #live:not(:has(> [data-complete])), .col[inert], .skeleton:not([aria-hidden] *)';
+    // A letter's fields are empty and disabled until their script has filled them.
+    const loading = '#first-look, #live:not(:has(> [data-complete])), .col[inert], .skeleton:not([aria-hidden] *), fieldset.kept:disabled';
     const settled = () => until('the hub’s answers', () => page.openCalls === 0 && !document.querySelector(loading));
 
     /** Something that the field doesn't hold, and that no other field gets. @param {Field} field */
