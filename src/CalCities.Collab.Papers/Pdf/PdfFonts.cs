@@ -14,33 +14,35 @@ internal sealed class PdfFonts(PdfOutput output)
 
     private readonly Dictionary<PaperFace, Used> fonts = [];
 
-    /// <summary>The instructions that draw these glyphs. X and y are their baseline's start, from the bottom left.</summary>
-    public string Draw(Glyphs glyphs, float size, float x, float y, bool hasActualText)
+    /// <summary>The glyphs since the last instruction.</summary>
+    private readonly StringBuilder run = new();
+
+    /// <summary>Adds the instructions that draw these glyphs. X and y are their baseline's start, from the bottom left.</summary>
+    public void Draw(StringBuilder drawing, Glyphs glyphs, float size, float x, float y, bool hasActualText)
     {
         if (!fonts.TryGetValue(glyphs.Face, out var font))
             font = fonts[glyphs.Face] = new(fonts.Count, []);
-        var (drawing, run) = (new StringBuilder($"BT /F{Numbers(font.Number)} {Points(size)} Tf\n"), new StringBuilder());
+        drawing.Append("BT /F").Append(Numbers(font.Number)).Append(' ').Append(Points(size)).Append(" Tf\n");
         var ids = Array.ConvertAll(glyphs.Ids, id => id == 0 ? glyphs.Face.Box : id);
         float? pen = null;
-        var bounds = glyphs.Starts.Select(start => (int)start).Append(glyphs.Text.Length).Distinct().Order().ToList();
         for (int first = 0, end; first < glyphs.Ids.Length; first = end)
         {
             var ofLetter = glyphs.Starts.AsSpan(first).IndexOfAnyExcept(glyphs.Starts[first]);
             end = ofLetter < 0 ? glyphs.Ids.Length : first + ofLetter;
-            var from = (int)glyphs.Starts[first];
-            var letters = Encoding.UTF8.GetString(glyphs.Text.AsSpan(from..bounds[bounds.BinarySearch(from) + 1]))
-                .Replace('\uFEFF', '\u2060');   // PDF/UA allows only the newer of these two word joiners.
+            var letters = glyphs.LettersOf(first, end);
 
             // Several glyphs for one letter, or a glyph that stands for two different letters, need the text spelled out.
-            var isSpelled = !hasActualText && (end - first > 1 || font.Letters.GetValueOrDefault(ids[first], letters) != letters);
+            var isSpelled = !hasActualText
+                && (end - first > 1 || (font.Letters.TryGetValue(ids[first], out var known) && !letters.SequenceEqual(known)));
             if (isSpelled)
-                Put($"/Span <</ActualText {Text(letters)}>> BDC");
+                Put($"/Span <</ActualText {Text(letters.ToString())}>> BDC");
             for (var at = first; at < end; at++)
             {
                 var (id, place) = (ids[at], glyphs.Places[at]);
                 if (pen is null || Math.Abs(place.X - pen.Value) > Tolerance || place.Y != 0)
                     Put($"1 0 0 1 {Points(x + place.X * size)} {Points(y + place.Y * size)} Tm");
-                font.Letters.TryAdd(id, letters);
+                if (!font.Letters.ContainsKey(id))
+                    font.Letters.Add(id, letters.ToString());
                 run.Append(CultureInfo.InvariantCulture, $"{id:X4}");
                 pen = place.Y == 0 ? place.X + glyphs.Face.WidthOf(id) : null;
             }
@@ -50,11 +52,12 @@ internal sealed class PdfFonts(PdfOutput output)
         }
 
         Put("ET");
-        return drawing.ToString();
 
         void Put(string instruction)
         {
-            drawing.Append(run.Length > 0 ? $"<{run}> Tj " : "").Append(instruction).Append('\n');
+            if (run.Length > 0)
+                drawing.Append('<').Append(run).Append("> Tj ");
+            drawing.Append(instruction).Append('\n');
             run.Clear();
         }
     }

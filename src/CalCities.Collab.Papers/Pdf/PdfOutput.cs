@@ -25,11 +25,12 @@ public sealed class PdfOutput
 
     public long Length { get; private set; }
 
-    /// <summary>Numbers as a PDF has them: with a point, and without an exponent.</summary>
-    public static string Numbers(params double[] numbers) =>
-        string.Join(' ', numbers.Select(number => double.IsInteger(number)
-            ? ((long)number).ToString(CultureInfo.InvariantCulture)
-            : number.ToString("0.#########", CultureInfo.InvariantCulture)));
+    /// <summary>A number as a PDF has it: with a point, and without an exponent.</summary>
+    public static string Numbers(double number) => double.IsInteger(number)
+        ? ((long)number).ToString(CultureInfo.InvariantCulture)
+        : number.ToString("0.#########", CultureInfo.InvariantCulture);
+
+    public static string Numbers(params double[] numbers) => string.Join(' ', Array.ConvertAll(numbers, Numbers));
 
     public static string Reference(int number) => $"{Numbers(number)} 0 R";
 

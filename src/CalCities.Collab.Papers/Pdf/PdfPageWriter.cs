@@ -110,8 +110,7 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
     private void Draw(PdfText text, float y, int page)
     {
         var (isBold, x) = (text.Look == PaperLook.Bold, text.X);
-        int[] parts = [text.Color >> 16, text.Color >> 8 & 0xFF, text.Color & 0xFF];
-        var color = Numbers([.. parts.Select(part => Math.Round(part / 255d, 3))]);
+        var color = Numbers(Share(text.Color >> 16), Share(text.Color >> 8), Share(text.Color));
         drawing.Append(structure.Begin(text.Tag, page)).Append(color).Append(" rg\n");
 
         // Its tag has these words too, but some readers ignore tags.
@@ -119,7 +118,7 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
             drawing.Append("/Span <</ActualText ").Append(Text(spoken)).Append(">> BDC\n");
         foreach (var glyphs in type!.Set(text.Text, isBold))
         {
-            drawing.Append(fonts.Draw(glyphs, text.Size, x, y, hasActualText: text.ActualText is not null));
+            fonts.Draw(drawing, glyphs, text.Size, x, y, hasActualText: text.ActualText is not null);
             x += glyphs.Width * text.Size;
         }
 
@@ -135,6 +134,8 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
             AddLink(link, text.Text.Trim(), tag, $"/Rect [{box}] /Border [0 0 0]", page);
         }
     }
+
+    private static double Share(int color) => Math.Round((color & 0xFF) / 255d, 3);
 
     private void AddLink(PdfLink link, string name, PdfTag tag, string frame, int page)
     {

@@ -60,8 +60,16 @@ internal sealed class PaperFace
     public float WidthOf(ushort glyph) =>
         widths.GetOrAdd(glyph, static (id, self) => self.shaper.GetHorizontalGlyphAdvance(id) * self.unit, this);
 
-    public bool Has(string letters) => letters.EnumerateRunes().All(letter =>
-        hasLetter.GetOrAdd(letter, static (one, font) => IsUnseen(one) || font.TryGetGlyph(one.Value, out _), shaper));
+    public bool Has(ReadOnlySpan<char> letters)
+    {
+        foreach (var letter in letters.EnumerateRunes())
+        {
+            if (!hasLetter.GetOrAdd(letter, static (one, font) => IsUnseen(one) || font.TryGetGlyph(one.Value, out _), shaper))
+                return false;
+        }
+
+        return true;
+    }
 
     /// <summary>A stretch of a line in this face, at size 1. The rest of the line tells letters at its edges whether to join.</summary>
     public Glyphs Shape(string line, Stretch stretch)
@@ -74,17 +82,18 @@ internal sealed class PaperFace
         buffer.GuessSegmentProperties();
         shaper.Shape(buffer, Plainly);
 
-        var (chosen, placed) = (buffer.GlyphInfos, buffer.GlyphPositions);
-        var (places, x) = (new Vector2[placed.Length], 0f);
-        foreach (var (number, glyph) in placed.Index())
+        var chosen = buffer.GetGlyphInfoSpan();
+        var placed = buffer.GetGlyphPositionSpan();
+        var (ids, places, starts, x) = (new ushort[chosen.Length], new Vector2[chosen.Length], new int[chosen.Length], 0f);
+        for (var at = 0; at < chosen.Length; at++)
         {
-            places[number] = new(x + glyph.XOffset * unit, glyph.YOffset * unit);
-            x += glyph.XAdvance * unit;
+            (ids[at], starts[at]) = ((ushort)chosen[at].Codepoint, (int)chosen[at].Cluster - stretch.Start);
+            places[at] = new(x + placed[at].XOffset * unit, placed[at].YOffset * unit);
+            x += placed[at].XAdvance * unit;
         }
 
-        var starts = chosen.Select(glyph => (uint)Encoding.UTF8.GetByteCount(line.AsSpan()[stretch.Start..(int)glyph.Cluster]));
-        var text = Encoding.UTF8.GetBytes(line, stretch.Start, stretch.Length);
-        return new(this, [.. chosen.Select(glyph => (ushort)glyph.Codepoint)], places, x, text, [.. starts]);
+        // PDF/UA allows only the newer of these two word joiners.
+        return new(this, ids, places, x, line[stretch.Start..stretch.End].Replace('\uFEFF', '\u2060'), starts);
     }
 
     /// <summary>Joiners and variation selectors need no glyph.</summary>
@@ -93,5 +102,13 @@ internal sealed class PaperFace
         || letter.Value is (>= 0xFE00 and <= 0xFE0F) or (>= 0xE0100 and <= 0xE01EF);
 }
 
-/// <summary>Glyphs from left to right. Text: what they stand for, in UTF-8; Starts: where in it each one's letter begins.</summary>
-internal sealed record Glyphs(PaperFace Face, ushort[] Ids, Vector2[] Places, float Width, byte[] Text, uint[] Starts);
+/// <summary>Glyphs from left to right. Text: what they stand for; Starts: where in it each one's letter begins.</summary>
+internal sealed record Glyphs(PaperFace Face, ushort[] Ids, Vector2[] Places, float Width, string Text, int[] Starts)
+{
+    /// <summary>What one letter's glyphs stand for. It ends where the next one begins, which in Arabic is on their left.</summary>
+    public ReadOnlySpan<char> LettersOf(int first, int end)
+    {
+        var next = Starts[0] <= Starts[^1] ? end : first - 1;
+        return Text.AsSpan(Starts[first]..(next >= 0 && next < Starts.Length ? Starts[next] : Text.Length));
+    }
+}

@@ -37,18 +37,20 @@ internal sealed partial class PaperLines(Typesetter type)
             var blank = new PdfText(0, 0, "", size, run.Look) { Tag = tag };
             if (run.Address is not null && tag is not null)
                 blank = blank with { Tag = new("Link", tag), Link = new(null, run.Address) };
-            var parts = Pieces(run.Text).SelectMany(piece => WidthOf(piece.TrimEnd()) > most ? Letters(WidthOf, piece, most) : [piece])
-                .ToArray();
+            var parts = Pieces(run.Text).SelectMany(piece => Fits(piece, at: 0) ? [piece] : Letters(WidthOf, piece, most)).ToArray();
             var spoken = Spoken(run, parts);
             if (spoken is not null && tag is not null)
                 blank = blank with { Tag = new(blank.Link is null ? "Span" : "Link", tag) { ActualText = string.Concat(spoken) } };
             foreach (var (index, part) in parts.Index())
             {
-                if (x > 0 && x + WidthOf(part.TrimEnd()) > most)
+                if (x > 0 && !Fits(part, x))
                     EndLine();
                 Add(blank with { X = x, Text = x == 0 ? part.TrimStart() : part, ActualText = spoken?[index] });
                 x += WidthOf(x == 0 ? part.TrimStart() : part);
             }
+
+            // The spaces after a word may hang over. Most words fit with them, and are then measured only once.
+            bool Fits(string word, float at) => at + WidthOf(word) <= most || at + WidthOf(word.TrimEnd()) <= most;
 
             float WidthOf(string text) => size * type.WidthOf(text, run.Look == PaperLook.Bold);
         }

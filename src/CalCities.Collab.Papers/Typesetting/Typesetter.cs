@@ -5,16 +5,29 @@ namespace CalCities.Collab.Papers;
 /// <summary>Measures and shapes the lines of one paper in any script: each word in the first font that has it, joined and turned.</summary>
 public sealed class Typesetter(PaperFonts fonts)
 {
+    /// <summary>Enough for a roll's names. Keeping every line of a long log cost more in garbage collection than shaping did.</summary>
+    private const int MaxKnown = 4_000;
+
     private readonly Dictionary<(string, bool), Glyphs[]> known = [];
+    private readonly Dictionary<(string, bool), float> widths = [];
 
     /// <summary>At size 1.</summary>
-    public float WidthOf(string line, bool bold) => Set(line, bold).Sum(glyphs => glyphs.Width);
+    public float WidthOf(string line, bool bold) =>
+        widths.TryGetValue((line, bold), out var width) ? width : widths[(line, bold)] = Shape(line, bold).Sum(glyphs => glyphs.Width);
 
     /// <summary>The line's glyphs, from left to right.</summary>
     internal Glyphs[] Set(string line, bool bold)
     {
         if (known.TryGetValue((line, bold), out var set))
             return set;
+        set = Shape(line, bold);
+        if (known.Count < MaxKnown)
+            known.Add((line, bold), set);
+        return set;
+    }
+
+    private Glyphs[] Shape(string line, bool bold)
+    {
         List<(Stretch Stretch, PaperFace Face)> runs = [];
         foreach (var next in Stretch.Of(line).SelectMany(stretch => InFaces(line, stretch, bold)))
         {
@@ -24,7 +37,7 @@ public sealed class Typesetter(PaperFonts fonts)
                 runs.Add(next);
         }
 
-        return known[(line, bold)] = [.. runs.Select(run => run.Face.Shape(line, run.Stretch)).Where(glyphs => glyphs.Ids.Length > 0)];
+        return [.. runs.Select(run => run.Face.Shape(line, run.Stretch)).Where(glyphs => glyphs.Ids.Length > 0)];
     }
 
     /// <summary>In one face where one has it all, else letter by letter; a letter that no font has is the main one's box.</summary>

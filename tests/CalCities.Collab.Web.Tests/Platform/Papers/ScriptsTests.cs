@@ -1,4 +1,3 @@
-using System.Text;
 
 namespace CalCities.Collab.Papers;
 
@@ -43,7 +42,7 @@ public sealed class ScriptsTests
     [InlineData("عمدة ראש", "← ראש|←عمدة")]
     public void Words_from_right_to_left_turn_around_and_numbers_and_the_sentence_do_not(string line, string onPaper) =>
         Assert.Equal(onPaper, string.Join('|', new Typesetter(Fonts).Set(line, bold: false)
-            .Select(run => (run.Starts[0] > 0 ? "←" : "") + Encoding.UTF8.GetString(run.Text))));
+            .Select(run => (run.Starts[0] > 0 ? "←" : "") + run.Text)));
 
     [Fact]
     public void A_paper_in_several_scripts_stays_small_and_its_words_are_found()
