@@ -118,7 +118,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await Picture("2-room", ".room-talk");
         await Picture("2-vote", "main");
         await Press(phone, "Yes");
-        await Expect(guide).ToContainTextAsync("You have about 15 seconds to change it.");
+        await Expect(guide).ToContainTextAsync("You can change it until the vote closes");
         await Next("See the bill", picture: null);
         await Expect(main).ToContainTextAsync("Staff, under existing policy");
         await Next("Watch the hearing", picture: "3-position");

@@ -155,7 +155,7 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
     /// <summary>Null unless she has voted in the vote that is open.</summary>
     private string? TimeToChange(MeetingView? meeting) =>
         meeting?.Session?.Vote is { } vote && vote.Ballots.TryGetValue(me.Value, out var choice)
-            ? Invariant($"Your vote is {MeetingWords.Of(choice)}. You have about {MeetingCues.SecondsToChange} seconds to change it.")
+            ? $"Your vote is {MeetingWords.Of(choice)}. You can change it until the vote closes, which will be soon."
             : null;
 
     /// <summary>The vote that was open when the tour began counts too.</summary>

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Demo;
 internal static class MeetingCues
 {
     /// <summary>A vote stays open this long after a visitor's ballot, so that she can correct it.</summary>
-    public const int SecondsToChange = 15;
+    private const int SecondsToChange = 15;
 
     /// <summary>A vote stays open this long for newcomers, unless a visitor has voted in it.</summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(45);
