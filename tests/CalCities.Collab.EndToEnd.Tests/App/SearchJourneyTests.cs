@@ -49,7 +49,7 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         [
             ("q=%3F%21", "Type a word or a bill’s number"),
             ("q=%3Cimg+src%3Dx%3Ezzyzx%00&exact=1&kind=x&since=x&page=-1", "Nothing found."),
-            ("q=make+text+bigger", "Only the pages, groups and help below match all your words."),
+            ("q=lost+phone", "Only the pages, groups and help below match all your words."),
             ("q=SB+99999&page=99999999999", "The hub has no bill SB 99999."),
             ($"q=landfill+{new string('x', 10_000)}", "so the rest was left out"),
         ];
