@@ -13,8 +13,9 @@ public sealed class LogQueries(IHubDatabase database)
     /// <summary>When the newest event was recorded; null in an empty log.</summary>
     public async Task<DateTimeOffset?> LastTime(CancellationToken cancel)
     {
-        var time = await database.Read(
-            connection => connection.ExecuteScalarAsync<string>("select time from events order by position desc limit 1"), cancel);
+        // An event gets its time before it waits for its turn, so the last in the log isn't always the newest.
+        const string Sql = "select max(time) from (select time from events order by position desc limit 1000) latest";
+        var time = await database.Read(connection => connection.ExecuteScalarAsync<string>(Sql), cancel);
         return time is null ? null : DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
     }
 

@@ -53,6 +53,7 @@ public sealed class WholeDemonstrationTests : IDisposable
 
             clock.Later += TimeSpan.FromDays(30);
             await Send(FollowingId.Of(Visitor), new FollowingCommand.FollowBills([new("202520260AB1018")]));
+            Assert.Equal(new DateOnly(2026, 4, 10), California.Day((await Get<LogQueries>().LastTime(Cancel))!.Value));
             await first.StopAsync(Cancel);
         }
 

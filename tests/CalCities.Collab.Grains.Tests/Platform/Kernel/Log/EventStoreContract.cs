@@ -59,6 +59,18 @@ public abstract class EventStoreContract : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_last_time_is_the_newest_although_an_older_event_was_appended_after_it()
+    {
+        var log = new LogQueries(Database);
+        Assert.Null(await log.LastTime(Ending));
+
+        await Store.Append([new(Thread, 0, [Event("a") with { Time = Noon.AddDays(30) }])], Ending);
+        await Store.Append([new(Other, 0, [Event("b") with { Time = Noon }])], Ending);
+
+        Assert.Equal(Noon.AddDays(30), await log.LastTime(Ending));
+    }
+
+    [Fact]
     public async Task Positions_count_the_whole_log_in_the_order_of_the_batch_and_versions_each_stream()
     {
         var firsts = await Store.Append([new(Thread, 0, [Event("a", 0), Event("a", 1)]), new(Other, 0, [Event("b")])], Ending);
