@@ -62,7 +62,16 @@
 
     // A letter's fields are empty and disabled until their script has filled them.
     const loading = '#first-look, #live:not(:has(> [data-complete])), .col[inert], .skeleton:not([aria-hidden] *), fieldset.kept:disabled';
-    const settled = () => until('the hub’s answers', () => page.openCalls === 0 && !document.querySelector(loading));
+    const idle = () => until('the hub’s answers', () => page.openCalls === 0 && !document.querySelector(loading));
+
+    /** The hub stops drawing while ten drawings are unacknowledged, but still answers calls. An echo is drawn after all that is due. */
+    async function settled() {
+        await idle();
+        const mark = document.querySelector('#live > [data-complete]'), before = mark?.getAttribute('data-echoes');
+        mark?.dispatchEvent(new Event('select', { bubbles: true }));
+        await until('the hub’s echo', () => !mark?.isConnected || mark.getAttribute('data-echoes') !== before);
+        await idle();
+    }
 
     /** Something that the field doesn't hold, and that no other field gets. @param {Field} field */
     function answerFor(field) {
