@@ -23,7 +23,9 @@ public sealed class MeetingAwayTests : PagesOnAHub
         log.BeforeCall = () => throw new TimeoutException();
         await SignIn(member);
         var page = Render<MeetingPage>(p => p.Add(c => c.Id, june.Value));
-        await page.WaitForAssertionAsync(() => Assert.True(page.RenderCount > 1), Patience);
+        var failures = 0;
+        log.BeforeCall = () => throw new TimeoutException($"Call {Interlocked.Increment(ref failures)} fails.");
+        await Until(() => Volatile.Read(ref failures) > 2);
         Assert.Equal("Loading the meeting …", page.Find("[role=status]").TextContent);
 
         log.BeforeCall = () => Task.CompletedTask;
