@@ -19,6 +19,16 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
         await Assertions.Expect(rows).ToHaveCountAsync(60);
         await NoBarriers(visitor);
 
+        // As on a slow phone, the new rows take long, and something else changes before they are painted.
+        await visitor.Page.EvaluateAsync("""
+            () => {
+                const posts = document.querySelector('ol.posts'), { now } = performance;
+                let lag = 0;
+                performance.now = () => now.call(performance) + lag;
+                new MutationObserver(() => { posts.dataset.lag = lag += 20_000; }).observe(posts, { childList: true });
+            }
+            """);
+
         var row = rows.First;
         var id = await row.GetAttributeAsync("id");
         for (var shown = 110; shown <= 260; shown += 50)
@@ -28,6 +38,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
             var first = visitor.Page.Locator($"#{id}");
             var before = (await first.BoundingBoxAsync())!.Y;
             await earlier.ClickAsync();
+            await Assertions.Expect(rows.Nth(50)).ToHaveIdAsync(id!);
             await Assertions.Expect(rows).ToHaveCountAsync(Math.Min(shown, 200));
             var after = (await first.BoundingBoxAsync())!.Y;
             Assert.True(Math.Abs(after - before) < 3, $"The post moved from {before} to {after} when {shown} were shown.");

@@ -46,6 +46,8 @@ export class Steady {
     isHiding = false;
     /** What the reader last pressed in, and until when the page may change for it. @type {{ part: Element, until: number } | null} */
     asked = null;
+    /** That part, or null, for all changes since the last frame. Undefined before the first. @type {Element | null | undefined} */
+    askedInFrame;
     /** How far the reader has scrolled since the last frame, and where we last left the page. */
     scrolled = 0;
     restingY = 0;
@@ -108,6 +110,14 @@ export class Steady {
     ask(control) {
         const part = control.closest('.question-card, li.post, .jumps, .about > *, .dock') ?? this.section;
         this.asked = { part, until: performance.now() + (control.matches('a') ? renderedWithin : answerWithin) };
+        this.askedInFrame = undefined;
+    }
+
+    /** A press can't run out between two changes of one frame, or the second would undo what was done for the first. */
+    askedPart() {
+        const { asked } = this;
+        if (this.askedInFrame === undefined) this.askedInFrame = asked && performance.now() < asked.until ? asked.part : null;
+        return this.askedInFrame;
     }
 
     /** @param {MutationRecord[]} records */
@@ -120,7 +130,7 @@ export class Steady {
         // A refusal answers her own press.
         const isRefusal = records.some(one => [...one.addedNodes].some(node => node instanceof Element
             && (node.matches('p.refusal:not([hidden])') || node.querySelector('p.refusal:not([hidden])'))));
-        this.settle(!isRefusal && !document.hidden && !(asked && now < asked.until));
+        this.settle(!this.askedPart() && !isRefusal && !document.hidden);
     }
 
     release() {
@@ -172,7 +182,7 @@ export class Steady {
 
     /** What she has just pressed in, or else the first thing in sight. */
     findAnchor() {
-        const edge = this.upperEdge() + this.scrolled, asked = performance.now() < (this.asked?.until ?? 0) ? this.asked?.part : null;
+        const edge = this.upperEdge() + this.scrolled, asked = this.askedPart();
         const inSight = [...this.seen].filter(([one, was]) => was.bottom > edge && was.top < innerHeight + this.scrolled && hasBox(one));
         /** @param {(element: HTMLElement, was: Box) => boolean} fits */
         const first = fits => inSight.find(([element, was]) => fits(element, was))?.[0];
@@ -252,6 +262,7 @@ export class Steady {
     look() {
         cancelAnimationFrame(this.frame);
         [this.frame, this.scrolled, this.restingY] = [0, 0, this.scroller.scrollTop];
+        this.askedInFrame = undefined;
         this.origin = boxOf(this.column).top;
         this.makeRoom(0);
         this.seen = new Map();
