@@ -180,11 +180,31 @@ public sealed class ReleasedDataTests
         await HoldsTheSixthRelease(database);
     }
 
+    [Theory, MemberData(nameof(DatabasesBesideFolder))]
+    public async Task The_seventh_archive_shows_its_conditions_officers_and_open_vote_and_matches_its_ledger_head(string kind)
+    {
+        await using var database = await HubDatabase.On(kind);
+        await Restore(database, "fc572780/mixed.backup", 8_327);
+
+        await HoldsTheSeventhRelease(database);
+    }
+
+    [Fact]
+    public async Task The_seventh_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
+    {
+        await using var database = HubDatabase.OnSqlite("hub.db");
+        await UnpackCheckAndBackUp(database, "fc572780/mixed-sqlite.tgz", 8_327, 1_602);
+        await MatchesTheHead(database, "fc572780");
+
+        await HoldsTheSeventhRelease(database);
+    }
+
     [Theory]
     [InlineData("5add9183", "entry-65.tlog-proof", """{"entry":65,"size":104,"recounted":1,"agrees":true}""")]
     [InlineData("6a6d8ddc", "entry-51.tlog-proof", """{"entry":51,"size":54,"recounted":1,"agrees":true}""")]
     [InlineData("75c6b092", "entry-57.tlog-proof", """{"entry":57,"size":64,"recounted":1,"agrees":true}""")]
     [InlineData("c141bbaf", "entry-8.tlog-proof", """{"entry":8,"size":15,"recounted":1,"agrees":true}""")]
+    [InlineData("fc572780", "entry-6.tlog-proof", """{"entry":6,"size":6,"recounted":1,"agrees":true}""")]
     public async Task A_released_receipt_is_accepted_and_recounted(string release, string receipt, string result)
     {
         await using StringWriter output = new(), errors = new();
@@ -281,6 +301,21 @@ public sealed class ReleasedDataTests
 
         await IsWhole(database);
         await MatchesTheHead(database, "c141bbaf");
+    }
+
+    private static async Task HoldsTheSeventhRelease(HubDatabase database)
+    {
+        await using (var hub = await ReleasedHub.Start(database, new(2027, 1, 9, 12, 45, 0, TimeSpan.Zero)))
+        {
+            await ShowsTheFacts(hub, "fc572780");
+            Assert.DoesNotContain("LGBTQ", await hub.Text("ps-member-05", "/people/eq-member-33", "main"), StringComparison.Ordinal);
+            Assert.Contains("aide.rivera@example.org", await hub.Get("ps-member-05", "/me/notices"), StringComparison.Ordinal);
+            var hearing = await hub.Get("staff", "/hearings/CX16-2027-01-09");
+            Assert.Contains("https://example.org/hearings/room-1100", hearing, StringComparison.Ordinal);
+        }
+
+        await IsWhole(database);
+        await MatchesTheHead(database, "fc572780");
     }
 
     /// <summary>What "verify --head" adds to "verify".</summary>

@@ -86,7 +86,7 @@ public sealed class DomainSerializationTests
     /// <summary>The fact of each stream of a release's log, after each of its events.</summary>
     private static IEnumerable<Fact> ReleasedFacts()
     {
-        using var zip = ZipFile.OpenRead(Repository.Released("c141bbaf/mixed.backup"));
+        using var zip = ZipFile.OpenRead(Repository.Released("fc572780/mixed.backup"));
         using var lines = new StreamReader(zip.GetEntry(ArchivedTable.Events.Part)!.Open());
         Dictionary<string, StreamFold> folds = new(StringComparer.Ordinal);
         var text = new StoredText();

@@ -41,9 +41,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
         released.Remove("openapi");
         Assert.StartsWith("3.1.", (string?)described["openapi"], StringComparison.Ordinal);
 
-        // docs/run/upgrade.md names the parameter atLeast as removed.
-        Assert.Equal(["$.paths['/api/v1/threads/{id}'].get.parameters[1]", "$.paths['/api/v1/threads/{id}/posts'].get.parameters[2]"],
-            Lost(released, described));
+        Assert.Empty(Lost(released, described));
     }
 
     [Theory]

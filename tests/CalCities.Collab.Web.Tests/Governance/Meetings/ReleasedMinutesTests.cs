@@ -30,6 +30,7 @@ public sealed class ReleasedMinutesTests : IDisposable
     [InlineData("6a6d8ddc", true)]
     [InlineData("75c6b092", true)]
     [InlineData("c141bbaf", false)]
+    [InlineData("fc572780", false)]
     public void The_action_minutes_and_logs_of_later_releases_read_word_for_word_as_they_did(string commit, bool hasApprovedMinutes)
     {
         var views = MeetingsIn($"{commit}/mixed-sqlite.tgz");
