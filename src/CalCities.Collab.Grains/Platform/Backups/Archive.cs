@@ -35,7 +35,7 @@ internal sealed class Archive : IDisposable
             Manifest manifest;
             await using (var stream = new FileStream(unfinished, options))
             {
-                manifest = await Write(database, stream, head, now, limits, cancel);
+                manifest = await Write(database, stream, new BackupRoom(file, limits.KeptFree), head, now, limits, cancel);
                 stream.Flush(flushToDisk: true);
             }
 
@@ -111,14 +111,18 @@ internal sealed class Archive : IDisposable
 
     public void Dispose() => zip.Dispose();
 
-    private static async Task<Manifest> Write(WholeDatabase database, Stream stream, long head, DateTimeOffset now, ArchiveLimits limits, CancellationToken cancel)
+    private static async Task<Manifest> Write(
+        WholeDatabase database, Stream stream, BackupRoom room, long head, DateTimeOffset now, ArchiveLimits limits,
+        CancellationToken cancel)
     {
+        room.Take(0);
         await using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
         var parts = ImmutableArray.CreateBuilder<ManifestPart>();
         foreach (var table in await database.Tables())
         {
             await using var part = new MeasuredStream(
                 await zip.CreateEntry(table.Part, CompressionLevel.Fastest).OpenAsync(cancel), table.Part, limits.MaxBytes - parts.Sum(before => before.Bytes), limits.MaxLineBytes);
+            part.Passed = room.Take;
             await database.CopyOut(table, part, cancel);
             parts.Add(new ManifestPart(table.Part, part.Lines, part.Bytes, part.Hash(), table.ColumnList));
         }

@@ -44,7 +44,26 @@ internal sealed partial class BackupFolder(string path)
         var olderExtras = own.Where(name => name.Groups["extra"].Success && IsWhole(name))
             .OrderBy(name => name.Value != Path.GetFileName(made)).ThenByDescending(name => name.Value, StringComparer.Ordinal)
             .Skip(ExtrasKept);
-        foreach (var name in own.Where(name => !IsWhole(name) || !kept.Contains(DayOf(name))).Union(olderExtras))
+        Delete(own.Where(name => !IsWhole(name) || !kept.Contains(DayOf(name))).Union(olderExtras));
+    }
+
+    /// <summary>
+    /// Makes room: deletes what was cut off, and the backups that are this many days old. The newest always stays, and so does the last
+    /// one that was read back, since a kill can leave a newer one unchecked. False if there was nothing to delete.
+    /// </summary>
+    public bool DeleteExpired(DateTimeOffset now, int days, string? lastGood)
+    {
+        string?[] kept = [NewestAfter(DateTimeOffset.UnixEpoch), lastGood];
+        var lastExpiredDay = California.Day(now).DayNumber - days;
+        var expired = OwnFiles().Where(name => !IsWhole(name) || DayNumberOf(name) <= lastExpiredDay)
+            .Where(name => !kept.Contains(Path.Combine(path, name.Value), StringComparer.Ordinal)).ToList();
+        Delete(expired);
+        return expired.Count > 0;
+    }
+
+    private void Delete(IEnumerable<Match> names)
+    {
+        foreach (var name in names)
             File.Delete(Path.Combine(path, name.Value));
         SavedHeads.DeleteOrphans(path);
     }
@@ -56,6 +75,9 @@ internal sealed partial class BackupFolder(string path)
         California.Local(time).ToString("yyyy-MM-dd-HHmmss", CultureInfo.InvariantCulture);
 
     private static string DayOf(Match name) => name.Groups["day"].Value;
+
+    private static int? DayNumberOf(Match name) =>
+        DateOnly.TryParse(DayOf(name), CultureInfo.InvariantCulture, out var day) ? day.DayNumber : null;
 
     private static bool IsWhole(Match name) => !name.Groups["part"].Success;
 

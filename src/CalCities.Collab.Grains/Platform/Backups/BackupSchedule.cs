@@ -27,6 +27,8 @@ internal sealed class BackupSchedule(
     /// <summary>Whether the folder is known to take backups. A start may bring a new one, which is not left untried until night.</summary>
     private bool isFolderProven;
 
+    internal ArchiveLimits Limits { get; init; } = ArchiveLimits.Default;
+
     private BackupFolder Folder => new(Path.GetFullPath(backups.Value.Folder));
 
     /// <summary>Makes a backup if one is due and no other host is at it.</summary>
@@ -65,7 +67,7 @@ internal sealed class BackupSchedule(
         var file = Folder.FileFor(Clock.GetUtcNow(), isDaily);
         // Read first, so that the backup contains it.
         var head = ledgerHead?.Invoke();
-        var made = await new DatabaseMaintenance(setting, Clock).WriteAndReadBack(file, cancel);
+        var made = await Write(file, cancel);
         if (head is not null)
             await SavedHeads.Save(file, head, cancel);
         await audit.Note(Actor, AuditActions.BackedUp, $"{made.InWords} {file}");
@@ -73,6 +75,25 @@ internal sealed class BackupSchedule(
         logger.LogInformation("A new backup is in {File}.", file);
         (failed, isFolderProven) = (null, true);
         Folder.Thin(file, backups.Value.Keep);
+    }
+
+    /// <summary>Only a lack of room deletes old backups before there is a new one. After any other failure they may be needed.</summary>
+    private async Task<ArchiveCarried> Write(string file, CancellationToken cancel)
+    {
+        var maintenance = new DatabaseMaintenance(setting, Clock, Limits);
+        try
+        {
+            return await maintenance.WriteAndReadBack(file, cancel);
+        }
+        catch (Exception failure) when (BackupRoom.WasLacking(failure))
+        {
+            var last = await entries.Before(null, Actor, AuditActions.BackedUp, count: 1);
+            var lastGood = last.IsEmpty ? null : Folder.FileNamedIn(last[0].Detail);
+            var hasMadeRoom = Folder.DeleteExpired(Clock.GetUtcNow(), backups.Value.Keep, lastGood);
+            if (!hasMadeRoom)
+                throw;
+            return await maintenance.WriteAndReadBack(file, cancel);
+        }
     }
 
     private async Task<Due?> WhatIsDue()

@@ -8,6 +8,9 @@ namespace CalCities.Collab.Backups;
 internal sealed record ArchiveLimits(long MaxBytes, int MaxLineBytes)
 {
     public static ArchiveLimits Default { get; } = new(64L << 30, 256 << 20);
+
+    /// <summary>The bytes that writing it leaves free on its disk: room for days of posts, votes and files.</summary>
+    public long KeptFree { get; init; } = 256L << 20;
 }
 
 /// <summary>Passes on what is written to it or read from it, and knows of all that went through: bytes, lines, SHA-256.</summary>

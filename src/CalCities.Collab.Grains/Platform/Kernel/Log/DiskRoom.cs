@@ -46,10 +46,11 @@ public sealed class DiskRoom : BackgroundService, IHealthCheck
     internal long Reserve { get; set; } = 16L << 20;
 
     /// <summary>Free and all bytes of SQLite's disk; null on PostgreSQL, and where the system doesn't say.</summary>
-    public (long Free, long Size)? Measure()
+    public (long Free, long Size)? Measure() => Path.GetDirectoryName(setting.File) is { } folder ? Measure(folder) : null;
+
+    /// <summary>The same for the disk of any folder.</summary>
+    internal static (long Free, long Size)? Measure(string folder)
     {
-        if (Path.GetDirectoryName(setting.File) is not { } folder)
-            return null;
         try
         {
             var drive = new DriveInfo(folder);
