@@ -15,7 +15,7 @@ internal sealed class FeedHints(AppendChannel channel, IGrainFactory grains, Tim
     /// <summary>Nothing is taken in before the runner has its checkpoints: a new policy starts at the head of the feed, and in a new hub that must be its beginning.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
+        await CatchingUp.StartRunner(grains.GetGrain<IFeedRunner>(IFeedRunner.Key), cancellationToken);
         await base.StartAsync(cancellationToken);
     }
 
