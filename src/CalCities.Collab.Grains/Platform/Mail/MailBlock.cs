@@ -22,7 +22,7 @@ public sealed record MailBlock
 
     public static MailBlock Paragraph(string text) => new(text, $"<p style=\"{Spaced}\">{Lines(text)}</p>");
 
-    /// <summary>For the hub's and staff's sentences: a word that is a web address becomes a link.</summary>
+    /// <summary>For the hub's own sentences: a word that is a web address becomes a link.</summary>
     public static MailBlock WithLinks(string text)
     {
         var lines = text.Split('\n').Select(line => string.Join(' ', line.Split(' ').Select(Linked)));
@@ -66,8 +66,12 @@ public sealed record MailBlock
         + $"<div class=\"words\" style=\"{Spaced}\">{safeHtml ?? Lines(text)}</div>")
     { Quoted = text };
 
+    /// <summary>What staff wrote as one writes a post, under no name.</summary>
+    /// <param name="safeHtml">The same words, already sanitized.</param>
+    public static MailBlock Words(string text, string safeHtml) => new(text, $"<div class=\"words\" style=\"{Spaced}\">{safeHtml}</div>");
+
     /// <summary>The web address that a word is, without the comma or period after it; null for any other word.</summary>
-    public static string? AddressIn(string word) =>
+    private static string? AddressIn(string word) =>
         word.StartsWith("https://", StringComparison.Ordinal) || word.StartsWith("http://", StringComparison.Ordinal)
             ? word.TrimEnd(',', '.')
             : null;

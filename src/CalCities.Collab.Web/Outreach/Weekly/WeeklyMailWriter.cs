@@ -2,6 +2,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Sessions;
+using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Weekly;
 
@@ -30,7 +31,9 @@ internal sealed class WeeklyMailWriter(
     {
         if (week.IsEmpty)
             return null;
-        List<MailBlock> blocks = week.Paragraph.Length > 0 ? [MailBlock.WithLinks(week.Paragraph)] : [];
+        List<MailBlock> blocks = [];
+        if (week.Paragraph.Length > 0)
+            blocks.Add(MailBlock.Words(week.Paragraph, PostText.OfRequest(week.Paragraph).Value));
         blocks.AddRange(week.Sections.SelectMany(section => BlocksOf(section, reader)));
         blocks.Add(MailBlock.Links(reader.Link("Open this week in the hub", LeagueWeek.Address)));
         var stop = reader.Link("Stop this weekly email", stopPath);

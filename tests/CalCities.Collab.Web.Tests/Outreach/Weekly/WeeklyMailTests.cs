@@ -1,3 +1,5 @@
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Articles;
@@ -87,6 +89,29 @@ public sealed class WeeklyMailTests : HearingMailHost
         Assert.Empty(await Sent());
         Clock.Later = TimeSpan.FromDays(14);
         Assert.Empty(await Sent());
+    }
+
+    [Fact]
+    public async Task Staff_s_paragraph_has_a_post_s_links_and_bold_words_in_the_preview_the_email_and_the_hub()
+    {
+        const string Typed = "Book at www.example.org/hotel by Friday.\nRead [our guide](https://example.org/guide) and **vote**.";
+        var davis = await Mayor("Davis", MailChoices.Usual);
+        using var desk = await Host.Browser(Staff);
+        var preview = await desk.Press(await desk.Read("/admin/week"), "Save and preview", ("text", Typed));
+
+        var mail = Assert.Single(await NextMonday());
+
+        using var phone = await Host.Browser(davis);
+        var parser = new HtmlParser();
+        using var previewed = await parser.ParseDocumentAsync(preview.QuerySelector("iframe")!.GetAttribute("srcdoc")!);
+        using var sent = await parser.ParseDocumentAsync(mail.Message.HtmlBody!);
+        IParentNode[] places = [previewed, sent, await phone.Read("/"), await phone.Read("/week")];
+        Assert.All(places.Select(place => place.QuerySelector(".from-staff") ?? place.QuerySelector(".words")!), paragraph =>
+        {
+            Assert.Equal(["www.example.org/hotel", "our guide", "vote"], paragraph.Says("a, strong"));
+            Assert.Equal("https://example.org/guide", paragraph.QuerySelectorAll("a")[1].GetAttribute("href"));
+        });
+        Assert.Contains(Typed, TextOf(mail), StringComparison.Ordinal);
     }
 
     [Fact]
