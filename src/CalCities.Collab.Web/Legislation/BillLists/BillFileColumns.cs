@@ -13,7 +13,11 @@ internal static class BillFileColumns
             Holds = cell => BillSpelling.In(cell) is [{ Start: 0 }, ..],
             CellsDecide = true,
         },
-        new("session", "Session", "", "", "year", "session year", "legislative session"),
+        new("session", "Session", "", "", "year", "session year", "legislative session", "legislative year", "bill year")
+        {
+            Hints = ["session", "biennium"],
+            Holds = cell => CitedYears.SessionIn(cell) is not null,
+        },
         new("legislature", "Legislature", "", "", "jurisdiction", "state", "state or federal", "federal or state", "state/federal"),
         // Some put a bill's title under Subject and their own words under Topic, and others the other way around.
         new("tags", "Tags", "", "", "tag", "category", "categories", "labels")

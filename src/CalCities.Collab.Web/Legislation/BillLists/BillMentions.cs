@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Rosters.Planning;
@@ -12,7 +13,7 @@ internal sealed record BillMention(int Line, string Written, int Number, Spelled
     /// <summary>The first year of its session, where the line tells it.</summary>
     public int? Year { get; init; }
 
-    /// <summary>The earliest year anywhere in its cell or pasted line, as in "In 2019, SB 329 passed". It may be the bill's.</summary>
+    /// <summary>The earliest year in its cell or pasted line, as in "In 2019, SB 329 passed", or a session elsewhere in its row.</summary>
     public int? YearNearby { get; init; }
 
     /// <summary>What its row says under Session.</summary>
@@ -75,14 +76,15 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
     /// <summary>The sheet that was read by its columns; null for a text or a file without headings.</summary>
     public ListTable? Table { get; private set; }
 
-    public ImmutableArray<BillMention> InFile(byte[] file) => Limited(ListReader.SheetsOf(file, Columns, findings).SelectMany(InSheet));
+    public ImmutableArray<BillMention> InFile(byte[] file, CancellationToken cancel) =>
+        Limited(ListReader.SheetsOf(file, Columns, findings, new(cancel)).SelectMany(InSheet));
 
     public ImmutableArray<BillMention> In(RosterSheet sheet) => Limited(InSheet(sheet));
 
     /// <summary>Rows that were copied from a spreadsheet with their headings are read as that table.</summary>
     public ImmutableArray<BillMention> InText(string text)
     {
-        var sheet = RosterSheet.Of(TextTables.Read(text) ?? new("", []), Columns);
+        var sheet = RosterSheet.Of(Sheets.Of(Encoding.UTF8.GetBytes(text)).FirstOrDefault() ?? new("", []), Columns);
         var kinds = sheet.Headings.Select(Columns.KindOf).ToList();
         if (HasHeadings(sheet) && kinds.Contains("bill", StringComparer.Ordinal) && kinds.Count > 1)
             return ListReader.HasOpenQuote(sheet.Source, findings) ? [] : In(sheet);
@@ -118,6 +120,8 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             findings.Note($"Columns that are not kept: {string.Join(", ", others.Select(column => column.Name))}.");
         if (Table.Columns.Where(column => column is { Kind: "note", Example: not "" }).ToList() is { Count: > 1 } notes)
             findings.Note($"Columns that are joined as the note: {string.Join(", ", notes.Select(column => column.Name))}.");
+        foreach (var column in sheet.Source.HiddenColumns.Order().Where(column => kinds.ElementAtOrDefault(column) is { Length: > 0 }))
+            findings.Note($"The column “{sheet.NameOf(column)}” is hidden in the workbook, but is still read.");
         return Shown(sheet, sheet.Rows).Where(row => !findings.LeavesOut(row.Line)).SelectMany(row => InRow(row, kinds));
     }
 
@@ -147,12 +151,13 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             Skip(row.Line, row.Cells);
         var (author, title) = mentions.Count == 1 ? (Unmatched(row, AuthorHeadings), Unmatched(row, TitleHeadings)) : ("", "");
         var nearby = EarliestYear([written]);
+        string[] unmatched = [.. row.Cells.Where((_, column) => kinds.ElementAtOrDefault(column) == "")];
         return mentions.ConvertAll(mention => mention with
         {
             Author = author == "" ? mention.Author : author,
             Title = title,
             Year = mention.Year ?? CitedYears.SessionIn(Cell("session")),
-            YearNearby = nearby,
+            YearNearby = nearby ?? SessionBeside(mention, unmatched),
             Session = PlainText.Line(Cell("session")),
             Elsewhere = TypedName.Words(legislature) is [] or ["california" or "ca" or "calif" or "state", ..] ? "" : legislature,
             IsFederal = isFederal,
@@ -161,6 +166,14 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
             Position = PlainText.Line(Cell("position")),
             Owner = PlainText.Line(Cell("owner")),
         });
+    }
+
+    /// <summary>A column that isn't imported may still tell the session: as "2023–24", or in the bill's official id or link.</summary>
+    private static int? SessionBeside(BillMention mention, string[] cells)
+    {
+        var linked = cells.SelectMany(cell => BillSpelling.IdsIn(cell)).Where(mention.CanMean).Select(bill => (int?)bill.FirstYear());
+        var named = cells.Where(cell => TwoYears().IsMatch(cell)).Select(CitedYears.SessionIn);
+        return linked.Concat(named).Min();
     }
 
     /// <summary>Without quotes, the comma in "AB 11 (Chiu, 2019)" puts the year into the next column.</summary>
@@ -240,4 +253,8 @@ internal sealed partial class BillMentions(RosterFindings findings, string? kept
 
     [GeneratedRegex(@"\A\p{L}[\p{L} .]{0,30} (?<number>[0-9]{1,5})\z", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Named();
+
+    /// <summary>An odd year and an even one, as in "20232024" or "2023–24".</summary>
+    [GeneratedRegex(@"\A20[0-9][13579]( ?[\p{Pd}/] ?(20)?|20)[0-9][02468]\z", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex TwoYears();
 }

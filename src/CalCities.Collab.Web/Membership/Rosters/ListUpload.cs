@@ -14,12 +14,13 @@ internal static class ListUpload
     public static async Task<string?> Save(
         IFormFile? file, FileKind kind, FileStore files, Action<Refusal> refuse, CancellationToken cancel)
     {
+        var budget = new SheetBudget(cancel);
         if (file is null)
             refuse(RosterFileRefusals.NoFile);
         else if (file.Length > RosterFile.MaxBytes)
             refuse(RosterFileRefusals.TooLarge);
-        else if (await Uploads.Read(file, cancel) is not { } content || Sheets.Of(content).IsEmpty)
-            refuse(RosterFileRefusals.Unreadable);
+        else if (await Uploads.Read(file, cancel) is not { } content || Sheets.Of(content, budget).IsEmpty)
+            refuse(budget.Refusal ?? RosterFileRefusals.Unreadable);
         else
             return await files.Save(kind, content, cancel);
         return null;

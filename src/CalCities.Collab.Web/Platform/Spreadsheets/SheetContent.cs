@@ -28,7 +28,28 @@ internal sealed record SheetContent(string Name, ImmutableArray<SheetRow> Rows)
 internal sealed record SheetRow(int Line, string[] Texts)
 {
     /// <summary>The same cells, each cleaned by <see cref="PlainText.Line"/>.</summary>
-    public string[] Cells { get; } = Array.ConvertAll(Texts, PlainText.Line);
+    public string[] Cells { get; } = Array.ConvertAll(Texts, Cleaned);
 
     public bool IsFilled => Array.Exists(Cells, cell => cell.Length > 0);
+
+    /// <summary>The rows that have something to see. Cleaning is the slowest step, so readers do it after they have counted.</summary>
+    public static ImmutableArray<SheetRow> Filled(OrderedDictionary<int, string[]> textsByLine, SheetBudget budget)
+    {
+        var rows = ImmutableArray.CreateBuilder<SheetRow>();
+        foreach (var (line, texts) in textsByLine)
+        {
+            budget.ThrowIfCanceled();
+            if (new SheetRow(line, texts) is { IsFilled: true } row)
+                rows.Add(row);
+        }
+
+        return rows.ToImmutable();
+    }
+
+    /// <summary>Nearly every cell is plain ASCII, which needs no copy.</summary>
+    private static string Cleaned(string text)
+    {
+        var isPlain = !text.AsSpan().ContainsAnyExceptInRange(' ', '~') && !text.Contains("  ", StringComparison.Ordinal);
+        return isPlain ? text.Trim() : PlainText.Line(text);
+    }
 }

@@ -9,9 +9,6 @@ internal static partial class Sheets
     /// <summary>Cells beyond these are not read; exports of membership systems have some fifty.</summary>
     public const int MaxColumns = 256;
 
-    /// <summary>Rows times columns, empty ones included. A sheet that is formatted down to its last row has a million rows.</summary>
-    private const long MaxCells = 50_000_000;
-
     /// <summary>Month first, as in America; day first only where that can't be.</summary>
     private static readonly string[] DayForms =
     [
@@ -19,13 +16,23 @@ internal static partial class Sheets
         "d-MMM-yy", "d-MMM-yyyy", "d.M.yyyy", "d/M/yyyy",
     ];
 
-    /// <summary>A workbook's filled sheets, or a text file as one sheet; none for anything else.</summary>
+    /// <summary>A workbook's filled sheets, or a text file as one sheet; none for anything else, or past the budget.</summary>
+    /// <param name="budget">An import passes its own, which ends with the request and then has the refusal to show.</param>
     /// <param name="codePage">For a text that isn't Unicode.</param>
-    public static ImmutableArray<SheetContent> Of(byte[] file, int codePage = TextFiles.Windows)
+    public static ImmutableArray<SheetContent> Of(byte[] file, SheetBudget? budget = null, int codePage = TextFiles.Windows)
     {
-        if (file is [(byte)'P', (byte)'K', 3, 4, ..])
-            return Workbooks.SheetsOf(file);
-        return TextFiles.Read(file, codePage) is { } text && TextTables.Read(text) is { } sheet ? [sheet] : [];
+        budget ??= new(CancellationToken.None);
+        try
+        {
+            if (file is [(byte)'P', (byte)'K', 3, 4, ..])
+                return Workbooks.SheetsOf(file, budget);
+            budget.SpendBytes(file.Length);
+            return TextFiles.Read(file, codePage) is { } text ? [TextTables.Read(text, budget)] : [];
+        }
+        catch (InvalidDataException)
+        {
+            return [];
+        }
     }
 
     /// <summary>The day that a cell names, also by the number that Excel keeps for it (those of 1982 to 2119); null for others.</summary>
@@ -36,8 +43,6 @@ internal static partial class Sheets
             return serial is > 30_000 and < 80_000 ? DateOnly.FromDateTime(DateTime.FromOADate(serial)) : null;
         return DateOnly.TryParseExact(cell, DayForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
     }
-
-    public static bool IsTooLarge(long rows, int columns) => rows * columns > MaxCells;
 
     /// <summary>After a date, as in "1/15/2026 0:00" and "Jan 15, 2026, 1:30 p.m.".</summary>
     [GeneratedRegex(@"(,? |T)[0-9]{1,2}(:[0-9]{2}){1,2}( ?[ap]\.?m\.?)?\z", RegexOptions.IgnoreCase, Timeout.Infinite)]

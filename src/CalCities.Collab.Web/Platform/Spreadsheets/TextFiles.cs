@@ -1,9 +1,10 @@
 using System.Text;
+using System.Text.Unicode;
 using ExcelDataReader;
 
 namespace CalCities.Collab.Spreadsheets;
 
-/// <summary>Turns an uploaded file into text. ExcelDataReader tells UTF-8 and UTF-16 from older encodings.</summary>
+/// <summary>Turns an uploaded file into text.</summary>
 internal static class TextFiles
 {
     /// <summary>Excel saves "CSV" in one of these two, and nothing in the file says which.</summary>
@@ -15,25 +16,15 @@ internal static class TextFiles
     /// <param name="codePage">Used if the file isn't Unicode.</param>
     public static string? Read(byte[] file, int codePage = Windows)
     {
-        var wholeLines = Settings(codePage);
-        (wholeLines.AutodetectSeparators, wholeLines.QuoteChar, wholeLines.TrimWhiteSpace) = (['\0'], null, false);
-        var text = new StringBuilder();
-        try
-        {
-            using var lines = ExcelReaderFactory.CreateCsvReader(new MemoryStream(file), wholeLines);
-            if (lines.FieldCount > 1 || file.AsSpan().StartsWith("%PDF"u8))
-                return null;
-            while (lines.Read())
-                text.Append(lines.GetString(0)).Append('\n');
-        }
-        catch (DecoderFallbackException)
-        {
+        var unmarked = Utf8.IsValid(file) ? Encoding.UTF8 : Encoding.GetEncoding(codePage);
+        using var reader = new StreamReader(new MemoryStream(file), unmarked, detectEncodingFromByteOrderMarks: true);
+        var text = reader.ReadToEnd();
+        if (text.Contains('\0', StringComparison.Ordinal) || file.AsSpan().StartsWith("%PDF"u8))
             return null;
-        }
-
-        return text.ToString();
+        text = text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+        return text is "" or [.., '\n'] ? text : $"{text}\n";
     }
 
-    /// <summary>Every use of the library starts from these, since it needs the code pages.</summary>
-    public static ExcelReaderConfiguration Settings(int codePage = Windows) => new() { FallbackEncoding = Encoding.GetEncoding(codePage) };
+    /// <summary>ExcelDataReader needs the code pages, which this class registers.</summary>
+    public static ExcelReaderConfiguration LibrarySettings() => new() { FallbackEncoding = Encoding.GetEncoding(Windows) };
 }

@@ -1,5 +1,5 @@
 using System.Text;
-using ExcelDataReader;
+using CsvHelper;
 
 namespace CalCities.Collab.Spreadsheets;
 
@@ -9,27 +9,30 @@ internal static class TextTables
     /// <summary>How much of a text's start decides on the separator.</summary>
     private const int SampleLength = 20_000;
 
-    /// <summary>Null for a table that is too large.</summary>
-    public static SheetContent? Read(string text)
+    /// <exception cref="InvalidDataException">The table passes the budget.</exception>
+    public static SheetContent Read(string text, SheetBudget budget)
     {
-        text = text.ReplaceLineEndings("\n") + "\n";
-        using var reader = Open(text, SeparatorOf(text));
-        var lines = text.Split('\n');
-        if (Sheets.IsTooLarge(lines.Length, reader.FieldCount))
-            return null;
-        var rows = ImmutableArray.CreateBuilder<SheetRow>();
-        for (var lastLine = 0; reader.Read();)
+        text = text.TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');
+        budget.SpendRows(text.AsSpan().Count('\n') + 1);
+        foreach (var line in text.AsSpan().EnumerateLines())
+            budget.CheckRowLength(line.Length);
+
+        // With a line feed at the end, a quote that is open on the last line makes a cell of two lines, like any other.
+        using var reader = Open($"{text}\n", SeparatorOf(text));
+        OrderedDictionary<int, string[]> rows = [];
+        var lastLine = 0;
+        while (reader.Read())
         {
-            var cells = CellsOf(reader);
-            var firstLine = lastLine + 1;
-            lastLine = firstLine + cells.Sum(cell => cell.AsSpan().Count('\n'));
-            if (lastLine > firstLine && HasOpenQuote(cells, string.Join('\n', lines[(firstLine - 1)..lastLine])))
-                return new("", rows.ToImmutable()) { OpenQuoteLine = firstLine };
-            if (new SheetRow(lastLine, [.. cells.Take(Sheets.MaxColumns)]) is { IsFilled: true } row)
-                rows.Add(row);
+            budget.SpendCells(1, reader.FieldCount);
+            var breaks = reader.RawRecord.Count((byte)'\n');
+            if (breaks > 0 && HasOpenQuote(reader))
+                return new("", SheetRow.Filled(rows, budget)) { OpenQuoteLine = lastLine + 1 };
+            budget.CheckRowLength(Encoding.UTF8.GetCharCount(reader.RawRecord));
+            lastLine += breaks + 1;
+            rows[lastLine] = [.. Enumerable.Range(0, Math.Min(reader.FieldCount, Sheets.MaxColumns)).Select(reader.GetString)];
         }
 
-        return new("", rows.ToImmutable()) { Source = text.TrimEnd('\n') };
+        return new("", SheetRow.Filled(rows, budget)) { Source = text };
     }
 
     /// <summary>
@@ -39,28 +42,26 @@ internal static class TextTables
     private static char SeparatorOf(string text) => "\t,;|".MaxBy(separator =>
     {
         using var sample = Open(text[..Math.Min(text.Length, SampleLength)], separator);
-        var (rows, cells) = (0, 0);
+        var splitRows = 0;
+        var cells = 0;
         while (sample.Read())
         {
-            var count = CellsOf(sample).Count;
-            (rows, cells) = (rows + (count > 1 ? 1 : 0), cells + count);
+            splitRows += sample.FieldCount > 1 ? 1 : 0;
+            cells += sample.FieldCount;
         }
 
-        return (rows, separator == '\t', cells);
+        return (splitRows, separator == '\t', cells);
     });
 
-    private static IExcelDataReader Open(string text, char separator)
-    {
-        var settings = TextFiles.Settings();
-        settings.AutodetectSeparators = [separator];
-        return ExcelReaderFactory.CreateCsvReader(new MemoryStream(Encoding.UTF8.GetBytes(text)), settings);
-    }
-
-    private static List<string> CellsOf(IExcelDataReader row) =>
-        [.. Enumerable.Range(0, row.FieldCount).Select(row.GetValue).TakeWhile(cell => cell is not null).Cast<string>()];
+    private static CsvReader Open(string text, char separator) => CsvReader.Create(Encoding.UTF8.GetBytes(text),
+        new() { Separator = separator, HasHeader = false, SkipEmptyLines = false, TrimWhitespace = true, DetectSeparatorHint = false });
 
     /// <summary>The library reads on to the next quote in the file, and the rows in between become part of one cell.</summary>
-    private static bool HasOpenQuote(List<string> cells, string written) => cells.Exists(cell =>
-        cell.Contains('\n', StringComparison.Ordinal)
-        && !written.Contains($"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\"", StringComparison.Ordinal));
+    private static bool HasOpenQuote(CsvReader row) => Enumerable.Range(0, row.FieldCount).Any(column =>
+    {
+        if (!row.GetRawSpan(column).Contains((byte)'\n'))
+            return false;
+        var quoted = $"\"{row.GetString(column).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        return Encoding.UTF8.GetString(row.GetRawSpan(column)).Trim(' ', '\t') != quoted;
+    });
 }

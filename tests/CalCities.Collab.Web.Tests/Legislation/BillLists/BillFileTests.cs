@@ -1,6 +1,7 @@
 using System.Text;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.BillLists;
 
@@ -13,14 +14,60 @@ public sealed class BillFileTests
     [InlineData("Bill,Subject,Topic\nSB 79,Housing: transit,Housing", "bill,,tags")]
     [InlineData("Bill,Subject\nSB 79,Housing near transit.", "bill,")]
     [InlineData("Legislation,Number,Position,City Position\nTransit,SB 79,Oppose,Watch", ",bill,position,")]
+    [InlineData("bill_id,bill_number\n687,SB 79", ",bill")]
+    [InlineData("title,bill_id,bill_number\nSB 79 on transit,687,SB 79", ",,bill")]
+    [InlineData("bill_number,bill_name,leg_session\nSB 79,Coast,20232024", "bill,,session")]
+    [InlineData("Bill,Session type\nSB 79,Regular", "bill,")]
     [InlineData("Item,Remark\nSB 79,Ask", "bill,")]
     public void Columns_are_guessed_by_their_headings_and_cells(string file, string kinds)
     {
         var reader = new BillMentions(new(new Dictionary<string, string>(StringComparer.Ordinal)));
 
-        Assert.Equal("SB 79", reader.InFile(Encoding.UTF8.GetBytes(file)).Single().Written);
+        Assert.Equal("SB 79", reader.InFile(Encoding.UTF8.GetBytes(file), TestContext.Current.CancellationToken).Single().Written);
         Assert.Equal(kinds, string.Join(',', reader.Table!.Kinds));
     }
+
+    [Theory]
+    [InlineData("leg_session", "20232024")]
+    [InlineData("Session Name", "2023-2024 Regular Session")]
+    public void Bills_of_an_earlier_session_are_not_taken_for_this_one_s(string heading, string session)
+    {
+        var plan = Plan(Encoding.UTF8.GetBytes($"bill_number,{heading}\nSB 79,{session}"));
+
+        Assert.Empty(plan.Bills);
+        Assert.Equal(["Line 2: SB 79 of 2023–24"], plan.Unknown);
+    }
+
+    [Theory]
+    [InlineData("20232024", 1)]
+    [InlineData("2023–24", 1)]
+    [InlineData("https://leginfo.legislature.ca.gov/faces/billNavClient.xhtml?bill_id=202320240SB79", 1)]
+    [InlineData("202520260SB79", 0)]
+    [InlineData("202320240SB80", 0)]
+    [InlineData("2025-26", 0)]
+    [InlineData("Like a law of 2023", 0)]
+    public void An_earlier_session_in_a_column_that_is_not_kept_is_asked_about(string cell, int questions)
+    {
+        var plan = Plan(Encoding.UTF8.GetBytes($"Bill,Other\nSB 79,{cell}"));
+
+        Assert.Equal((questions, 1 - questions), (plan.Findings.Open, plan.Bills.Length));
+    }
+
+    [Fact]
+    public void A_row_that_LibreOffice_hides_is_asked_about_and_a_hidden_column_is_named()
+    {
+        var rows = SomeWorkbook.Rows("Bill|Note", "SB 79|Ours")
+            .Replace("</row><row>", "</row><row hidden='true'>", StringComparison.Ordinal);
+
+        var findings = Plan(SomeWorkbook.Of([("One", $"<cols><col min='2' max='2' hidden='true'/></cols>{rows}")])).Findings;
+
+        Assert.Equal("Line 2: The workbook hides these rows. Should they be read?", $"{findings.Questions.Single()}");
+        Assert.Equal(["The column “Note” is hidden in the workbook, but is still read."], findings.Notes);
+    }
+
+    [Fact]
+    public void A_file_past_the_budget_is_refused_by_its_limit() => Assert.StartsWith(
+        "A row can have up to 100,000 characters", Plan(OversizedFiles.Commas()).Findings.Problems.Single().What, StringComparison.Ordinal);
 
     [Fact]
     public void Columns_of_notes_are_joined_and_any_other_kind_moves_to_the_column_that_is_chosen()
@@ -72,7 +119,7 @@ public sealed class BillFileTests
     private static BillsToAdd Plan(byte[] file, params (string Key, string Value)[] answers)
     {
         var findings = new RosterFindings(answers.ToDictionary(StringComparer.Ordinal));
-        var mentions = new BillMentions(findings).InFile(file);
+        var mentions = new BillMentions(findings).InFile(file, TestContext.Current.CancellationToken);
         var known = from number in mentions.Select(mention => mention.Number).Distinct()
                     from measure in (string[])["AB", "SB", "HR"]
                     select new BillOutline(new BillNumber("20252026", 0, measure, number).Id, "", "");

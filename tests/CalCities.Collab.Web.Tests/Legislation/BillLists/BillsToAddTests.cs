@@ -184,7 +184,8 @@ public sealed class BillsToAddTests
     private static BillsToAdd Pasted(string text, params (string Key, string Value)[] answers) =>
         Plan(mentions => mentions.InText(text), isCounted: false, answers);
 
-    private static BillsToAdd Uploaded(byte[] file, bool isCounted = false) => Plan(mentions => mentions.InFile(file), isCounted, []);
+    private static BillsToAdd Uploaded(byte[] file, bool isCounted = false) =>
+        Plan(mentions => mentions.InFile(file, TestContext.Current.CancellationToken), isCounted, []);
 
     private static BillsToAdd Plan(Func<BillMentions, ImmutableArray<BillMention>> read, bool isCounted, (string, string)[] answers)
     {

@@ -24,11 +24,7 @@ public sealed class SheetsTests
     [InlineData("a,b\n\"c\nc\",d\ne,\"f\ng,\"h\ni,j", 4)]
     [InlineData("a,b\nc,\" one, two\n\"\"three\"\", four\n\"\ne,5\" pipe", null)]
     public void A_quote_that_nothing_closes_is_found_and_a_cell_of_several_lines_is_none(string text, int? line) =>
-        Assert.Equal(line, TextTables.Read(text)!.OpenQuoteLine);
-
-    [Fact]
-    public void A_table_with_too_many_places_for_cells_is_not_read() =>
-        Assert.Null(TextTables.Read(new string(',', 10_000) + new string('\n', 10_000) + 'a'));
+        Assert.Equal(line, Sheets.Of(Encoding.UTF8.GetBytes(text)).Single().OpenQuoteLine);
 
     [Theory]
     [InlineData(65001, true, "\n")]
@@ -80,15 +76,19 @@ public sealed class SheetsTests
     public void A_number_that_is_shown_as_a_date_is_read_as_one(int style, bool from1904, string text) => Assert.Equal([$"1: {text}"],
         RowsOf(SomeWorkbook.Of([("One", $"<sheetData><row><c s='{style}'><v>46037</v></c></row></sheetData>")], "", from1904)));
 
+    /// <summary>LibreOffice writes "true" and "false", and Excel 1 and 0.</summary>
     [Theory]
-    [InlineData(20, true)]
-    [InlineData(26, false)]
-    public void A_small_workbook_that_names_one_long_text_too_often_is_not_read(int times, bool isRead)
+    [InlineData("true", "false")]
+    [InlineData("1", "0")]
+    public void Hidden_rows_and_columns_are_known_however_a_spreadsheet_marks_them(string yes, string no)
     {
-        var rows = string.Concat(Enumerable.Repeat("<row><c t='s'><v>0</v></c></row>", times));
-        var text = new string('x', Workbooks.MaxUnpacked / 25);
+        const string Cells = "<c><v>1</v></c><c><v>2</v></c>";
+        var xml = $"<cols><col min='1' max='1' width='11' hidden='{no}'/><col min='2' max='2' width='11' hidden='{yes}'/></cols>"
+            + $"<sheetData><row r='1' ht='12.8' hidden='{no}'>{Cells}</row><row r='2' ht='12.8' hidden='{yes}'>{Cells}</row></sheetData>";
 
-        Assert.Equal(isRead, !Sheets.Of(SomeWorkbook.Of([("One", $"<sheetData>{rows}</sheetData>")], $"<si><t>{text}</t></si>")).IsEmpty);
+        var sheet = Sheets.Of(SomeWorkbook.Of([("One", xml)])).Single();
+
+        Assert.Equal((2, 1), (sheet.HiddenLines.Single(), sheet.HiddenColumns.Single()));
     }
 
     [Fact]

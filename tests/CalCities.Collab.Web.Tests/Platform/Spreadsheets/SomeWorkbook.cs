@@ -38,7 +38,7 @@ internal static class SomeWorkbook
                 + "</Types>");
             Add("_rels/.rels", Relations([("book", "officeDocument")]));
             Add("_rels/book.xml.rels", Relations(parts.Select(part => (part.Name, part.Kind))));
-            Add("book.xml", $"<workbook {Main} xmlns:r='{Relation}'><workbookPr date1904='{(from1904 ? 1 : 0)}'/>"
+            Add("book.xml", $"<workbook {Main} xmlns:r='{Relation}'><workbookPr date1904='{(from1904 ? "true" : "0")}'/>"
                 + $"<sheets>{string.Concat(listed)}</sheets></workbook>");
             foreach (var part in parts)
                 Add($"{part.Name}.xml", part.Xml);

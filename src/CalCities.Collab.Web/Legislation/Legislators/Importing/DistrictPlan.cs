@@ -12,7 +12,7 @@ namespace CalCities.Collab.Legislators;
 /// </summary>
 internal sealed partial class DistrictPlan
 {
-    public static readonly FileKind Kind = FileKind.ForPreview("districts", 40 * 1024 * 1024);
+    public static readonly FileKind Kind = FileKind.ForPreview("districts", SheetBudget.MaxBytes);
 
     /// <summary>Titles and notes may stand above the headings.</summary>
     private const int MaxRowsAbove = 20;
@@ -21,13 +21,13 @@ internal sealed partial class DistrictPlan
     private readonly Dictionary<(CityRow City, Chamber Chamber), SortedSet<int>> found = [];
     private readonly HashSet<CityRow> damaged = [];
 
-    public DistrictPlan(byte[] file, CityMatcher cities, Legislature legislature)
+    public DistrictPlan(byte[] file, CityMatcher cities, Legislature legislature, SheetBudget? budget = null)
     {
         this.cities = cities;
         if (cities.IsEmpty)
             Notes.Add(CityMatcher.NotSetUp);
-        else if (Sheets.Of(file).Where(sheet => !sheet.IsHidden && Read(sheet)).ToList() is [])
-            Notes.Add("No table of districts was found. It needs the headings City, Assembly and Senate, or City, House and District.");
+        else
+            Read(file, budget ?? new(CancellationToken.None));
         List<CityDistricts> changed = [];
         foreach (var city in found.Keys.Select(key => key.City).Except(damaged).OrderBy(city => city.Name, SearchText.Alphabetical))
         {
@@ -63,7 +63,24 @@ internal sealed partial class DistrictPlan
 
     private ImmutableArray<int>? Of(CityRow city, Chamber chamber) => found.GetValueOrDefault((city, chamber))?.ToImmutableArray();
 
-    private bool Read(SheetContent sheet)
+    private void Read(byte[] file, SheetBudget budget)
+    {
+        var hasTable = false;
+        foreach (var sheet in Sheets.Of(file, budget))
+        {
+            if (sheet.IsHidden)
+                Notes.Add($"The hidden sheet “{sheet.Name}” is skipped.");
+            else
+                hasTable |= Read(sheet, budget);
+        }
+
+        if (budget.Refusal is { } refusal)
+            Notes.Add(refusal.Sentence);
+        else if (!hasTable)
+            Notes.Add("No table of districts was found. It needs the headings City, Assembly and Senate, or City, House and District.");
+    }
+
+    private bool Read(SheetContent sheet, SheetBudget budget)
     {
         if (sheet.OpenQuoteLine is { } line)
         {
@@ -75,8 +92,15 @@ internal sealed partial class DistrictPlan
         {
             if (ReaderFor(Array.ConvertAll(headings.Cells, SearchText.Of)) is not { } take)
                 continue;
+            // Without its hidden rows, a city could lose some of its districts.
+            if (!sheet.HiddenLines.IsEmpty)
+                Notes.Add($"The workbook hides {Plural.Of(sheet.HiddenLines.Count, "row")}. Hidden rows are read too.");
             foreach (var row in sheet.Rows.Skip(above + 1))
+            {
+                budget.ThrowIfCanceled();
                 take(row);
+            }
+
             return true;
         }
 

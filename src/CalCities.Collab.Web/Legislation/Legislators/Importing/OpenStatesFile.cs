@@ -23,6 +23,11 @@ internal sealed class OpenStatesFile
 
     private const int MaxDepth = 10;
 
+    /// <summary>One for all the files of a zip.</summary>
+    private readonly SheetBudget budget;
+
+    private OpenStatesFile(SheetBudget budget) => this.budget = budget;
+
     public List<OpenStatesPerson> People { get; } = [];
 
     public List<OpenStatesCommittee> Committees { get; } = [];
@@ -33,9 +38,9 @@ internal sealed class OpenStatesFile
     /// <summary>It is their whole repository, so a committee that it lacks is gone.</summary>
     public bool HasAllCommittees { get; private set; }
 
-    public static OpenStatesFile Read(byte[] content)
+    public static OpenStatesFile Read(byte[] content, SheetBudget? budget = null)
     {
-        var file = new OpenStatesFile();
+        var file = new OpenStatesFile(budget ?? new(CancellationToken.None));
         try
         {
             if (content is not [(byte)'P', (byte)'K', ..] || !file.ReadZip(content))
@@ -43,7 +48,7 @@ internal sealed class OpenStatesFile
         }
         catch (InvalidDataException)
         {
-            file.Notes.Add("The zip is damaged or cut off. Download it again.");
+            file.Notes.Add(file.budget.Refusal?.Sentence ?? "The zip is damaged or cut off. Download it again.");
             file.HasAllCommittees = false;
         }
 
@@ -83,8 +88,16 @@ internal sealed class OpenStatesFile
     private void ReadOne(string name, byte[] bytes)
     {
         if (bytes.Length > MaxEntryBytes)
+        {
+            budget.SpendBytes(bytes.Length);
             Skip($"{name} is larger than any of Open States’ files.");
-        else if (!Sheets.Of(bytes).Any(ReadTable) && !ReadYaml(Encoding.UTF8.GetString(bytes)))
+            return;
+        }
+
+        var sheets = Sheets.Of(bytes, budget);
+        if (budget.Refusal is { } refusal)
+            throw new InvalidDataException(refusal.Sentence);
+        if (!sheets.Any(ReadTable) && !ReadYaml(Encoding.UTF8.GetString(bytes)))
             Skip($"{name} is neither Open States’ ca.csv nor one of their YAML files of a person or committee.");
     }
 

@@ -34,7 +34,7 @@ internal sealed class PositionPreviews(
     public async Task<PositionPreview> Of(byte[] file, IReadOnlyDictionary<string, string> answers, Viewer by, CancellationToken cancel)
     {
         var ofFile = new RosterFindings(answers);
-        var sheets = ListReader.SheetsOf(file, PositionFile.Columns, ofFile, offersAll: true);
+        var sheets = ListReader.SheetsOf(file, PositionFile.Columns, ofFile, new(cancel), offersAll: true);
         if (sheets.Length <= 1)
             return await Of(sheets.FirstOrDefault(), ofFile, [], by, cancel);
         List<(string Name, PositionPreview Preview)> previews = [];

@@ -61,8 +61,9 @@ internal sealed class ListColumns(string key, ImmutableArray<RosterColumn> all)
         var headed = Array.IndexOf(kinds, known.Kind);
         if (headed >= 0 && (!known.CellsDecide || sheet.CellsOf(headed).Any(known.Holds!)))
             return;
-        var fitting = Enumerable.Range(0, kinds.Length).Where(column => kinds[column] == ""
-            && sheet.CellsOf(column).Take(Sample).ToList() is var cells && cells.Count(known.Holds!) > cells.Count / 2).ToList();
+        var fitting = Enumerable.Range(0, kinds.Length).Where(column => kinds[column] == "" || kinds[column] == known.Kind)
+            .Where(column => sheet.CellsOf(column).Take(Sample).ToList() is var cells && cells.Count(known.Holds!) > cells.Count / 2)
+            .OrderBy(column => kinds[column] == "").ToList();
         var hinted = known.Hints.SelectMany(hint =>
             fitting.Where(column => TypedName.Words(sheet.Headings[column]).Contains(hint, StringComparer.Ordinal)));
         if ((known.Hints.Length == 0 ? fitting : hinted).FirstOrDefault(-1) is not (>= 0 and var found))

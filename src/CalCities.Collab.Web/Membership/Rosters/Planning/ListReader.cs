@@ -66,18 +66,20 @@ internal static partial class ListReader
     /// The sheets to read; none while that is open. Beside sheets of notes, the one list is taken unasked; the preview says so, and
     /// another can be chosen.
     /// </summary>
-    public static ImmutableArray<RosterSheet> SheetsOf(byte[] file, ListColumns columns, RosterFindings findings, bool offersAll = false)
+    public static ImmutableArray<RosterSheet> SheetsOf(
+        byte[] file, ListColumns columns, RosterFindings findings, SheetBudget? budget = null, bool offersAll = false)
     {
+        budget ??= new(CancellationToken.None);
         if (CodePageOf(file, findings) is not { } codePage)
             return [];
-        var all = Sheets.Of(file, codePage);
+        var all = Sheets.Of(file, budget, codePage);
         if (all.Any(sheet => HasOpenQuote(sheet, findings)))
             return [];
         foreach (var hidden in all.Where(sheet => sheet.IsHidden))
             findings.Note($"The hidden sheet “{hidden.Name}” is skipped.");
         ImmutableArray<RosterSheet> sheets = [.. all.Where(sheet => !sheet.IsHidden).Select(sheet => RosterSheet.Of(sheet, columns))];
         if (sheets.IsEmpty)
-            findings.ProblemOfFile(1, RosterFileRefusals.Unreadable.Sentence);
+            findings.ProblemOfFile(1, (budget.Refusal ?? RosterFileRefusals.Unreadable).Sentence);
         if (sheets.Length <= 1)
             return sheets;
 

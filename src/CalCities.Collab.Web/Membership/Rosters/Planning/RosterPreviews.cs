@@ -29,7 +29,7 @@ internal sealed class RosterPreviews(
         byte[] file, bool whole, IReadOnlyDictionary<string, string> answers, Viewer by, CancellationToken cancel)
     {
         var findings = new RosterFindings(answers);
-        if (ListReader.SheetsOf(file, RosterColumns.Known, findings) is not [var sheet])
+        if (ListReader.SheetsOf(file, RosterColumns.Known, findings, new(cancel)) is not [var sheet])
             return new([.. findings.Problems], [.. findings.Questions], [.. findings.Notes]);
         var table = await ListReader.Read(sheet, findings, grains);
         var lines = table.Lines;

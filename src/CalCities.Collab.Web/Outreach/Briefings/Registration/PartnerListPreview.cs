@@ -48,12 +48,12 @@ internal sealed record PartnerListPreview(ListPreview File, ImmutableArray<Partn
 
     public static async Task<PartnerListPreview> Of(
         byte[] file, RosterDraft draft, IReadOnlyDictionary<string, string> answers, BriefingView briefing, DecisionContext context,
-        Reception reception, IGrainFactory grains)
+        Reception reception, IGrainFactory grains, CancellationToken cancel)
     {
         var ofFile = new RosterFindings(answers);
         List<(ListTable Table, RosterFindings Findings)> tables = [];
         List<PartnerRow> rows = [];
-        foreach (var sheet in ListReader.SheetsOf(file, PartnerListColumns.Known, ofFile, offersAll: true))
+        foreach (var sheet in ListReader.SheetsOf(file, PartnerListColumns.Known, ofFile, new(cancel), offersAll: true))
         {
             var findings = new RosterFindings(RosterDraft.AnswersFor(sheet.Name, answers));
             var table = await ListReader.Read(sheet, findings, grains);
