@@ -58,8 +58,14 @@ public sealed class IncomingMailTests
 
     [Theory]
     [InlineData("spf=pass smtp.mailfrom=davis.example; dmarc=pass action=none header.from=davis.example", false)]
-    [InlineData("mx.google.com; dmarc=fail (p=NONE) header.from=davis.example", true), InlineData("mx.example; dmarc=none", false)]
-    public void A_failure_of_DMARC_counts_whatever_a_forger_adds(string verdict, bool fails)
+    [InlineData("mx.google.com; dmarc=fail (p=NONE sp=REJECT dis=NONE) header.from=davis.example", false)]
+    [InlineData("mx.google.com; dmarc=fail (p=REJECT sp=NONE dis=QUARANTINE) header.from=davis.example", true)]
+    [InlineData("dmarc=fail action=none header.from=davis.example;compauth=fail reason=001", false)]
+    [InlineData("dmarc=fail action=quarantine header.from=davis.example", true), InlineData("dmarc=fail action=pct.reject", true)]
+    [InlineData("mx.example; dmarc=fail (p=reject dis=none)", true), InlineData("mx.example; dmarc=fail (policy=quarantine)", true)]
+    [InlineData("mx.example; dmarc=fail header.from=davis.example", false), InlineData("mx.example; dmarc=none", false)]
+    [InlineData("mx.example; dmarc=pass (p=reject)", false), InlineData("dmarc=fail action=oreject", true)]
+    public void A_failure_of_DMARC_that_the_sender_s_domain_enforces_counts_whatever_a_forger_adds(string verdict, bool fails)
     {
         using var message = Written();
         message.Headers.Add("Authentication-Results", "mx.google.com; dmarc=pass");
@@ -71,13 +77,13 @@ public sealed class IncomingMailTests
     [Theory]
     [InlineData(Excused, "dmarc=none", false), InlineData(Failed, Excused, true), InlineData("mx.example; dmarc=none", Excused, true)]
     [InlineData(Excused, Failed, true), InlineData($"{Excused}@forger.example;{Failed};compauth=fail reason=001", "dmarc=none", true)]
-    public void Only_the_receiving_server_can_vouch_for_a_trusted_gateway(string topmost, string lower, bool fails)
+    public void Only_the_receiving_server_can_vouch_for_a_trusted_gateway(string topmost, string lower, bool isDoubted)
     {
         using var message = Written();
         message.Headers["Authentication-Results"] = topmost;
         message.Headers.Add("Authentication-Results", lower);
 
-        Assert.Equal(fails, IncomingMail.Of(message, Settings).FailsDmarc);
+        Assert.Equal(isDoubted, !SenderVerdict.IsVerified(message, MailProvider.MicrosoftChecker));
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
     {
         using MimeMessage copied = toAna.Reply("I agree.", from: MailingHost.AddressOf(group.Ben)), forged = toAna.Reply("I resign.");
         using var away = toAna.Reply("I am away until Monday.");
-        forged.Headers.Add("Authentication-Results", "mx.example; dmarc=fail header.from=city.example");
+        forged.Headers.Add("Authentication-Results", "mx.example; dmarc=fail (p=reject) header.from=city.example");
         away.Headers.Add("Auto-Submitted", "auto-replied");
 
         MailOutcome[] outcomes = [await hub.Receive(copied), await hub.Receive(forged), await hub.Receive(away)];
@@ -77,6 +77,20 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Empty(await Replies());
         Assert.DoesNotContain("I agree", (await hub.Next(group.Ana, "A reply in your name was not posted")).Text, StringComparison.Ordinal);
         Assert.Contains(await hub.Get<IncomingLog>().SetAside(50), mail => mail.Sender == MailingHost.AddressOf(group.Ben));
+    }
+
+    [Fact]
+    public async Task A_reply_that_fails_DMARC_under_a_policy_of_none_is_posted_once_she_confirms_it()
+    {
+        using var reply = toAna.Reply("Haulers should.").WithVerdict("fail (p=NONE sp=NONE dis=NONE)");
+        using var anyone = await hub.Host.Browser(null);
+
+        Assert.IsType<MailOutcome.Done>(await hub.Receive(reply));
+        Assert.Empty(await Replies());
+        var check = await hub.Next(group.Ana, "Check your reply");
+        await anyone.Press(await anyone.Read(check.Link("/email/confirm/").PathAndQuery), "Post my reply");
+
+        Assert.Equal("Haulers should.", Assert.Single(await Replies()).Text!.Body);
     }
 
     [Theory, InlineData("closed"), InlineData("replaced"), InlineData("signed out")]

@@ -27,7 +27,7 @@ public sealed partial class MeetingsByEmailTests
         using var response = invitation.Respond("ACCEPTED");
         using var anyone = await hub.Host.Browser(null);
         if (sender == "forged")
-            response.Headers.Add("Authentication-Results", "mx.example; dmarc=fail header.from=city.example");
+            response.Headers.Add("Authentication-Results", "mx.example; dmarc=fail (p=reject) header.from=city.example");
         else
             response.From[0] = MailboxAddress.Parse(sender == "home" ? "mayor@home.example" : MailingHost.AddressOf(group.Ben));
 
@@ -39,14 +39,14 @@ public sealed partial class MeetingsByEmailTests
         Assert.Equal(Rsvp.NotComing, await AnswerOf(group.Ana));
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task An_answer_whose_sender_is_not_verified_counts_only_when_she_confirms_it(bool isFromAssistant)
+    [Theory, InlineData(false, "none"), InlineData(true, "none"), InlineData(false, "fail (p=none)")]
+    public async Task An_answer_whose_sender_is_not_verified_counts_only_when_she_confirms_it(bool isFromAssistant, string dmarc)
     {
         await After(invitation, "ACCEPTED");
         using var response = invitation.Respond("DECLINED", isFromAssistant ? await NameAssistant(group.Ana) : null);
         using var anyone = await hub.Host.Browser(null);
 
-        await hub.Receive(response.WithVerdict("none"));
+        await hub.Receive(response.WithVerdict(dmarc));
 
         Assert.Equal(Rsvp.Coming, await AnswerOf(group.Ana));
         var question = await hub.Next(group.Ana, "Confirm your answer");

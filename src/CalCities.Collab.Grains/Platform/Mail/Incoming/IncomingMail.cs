@@ -55,6 +55,7 @@ public sealed partial record IncomingMail(
     /// <summary>Words are struck in Outlook's Rich Text, which the hub doesn't read. In the plain form they stand as if meant.</summary>
     public bool HasLostStrikeOuts { get; private init; }
 
+    /// <summary>Its sender's domain disowns it. A failure under a policy of "none" only leaves it unverified.</summary>
     public bool FailsDmarc { get; private init; }
 
     /// <summary>It is known to come from its sender's domain. Nothing is recorded in a member's name without this or her word.</summary>
@@ -93,7 +94,7 @@ public sealed partial record IncomingMail(
             IsEncrypted = parts.Exists(MailWrappers.IsEncrypted),
             HasLostStrikeOuts = parts.Exists(part => part is TextPart { IsRichText: true } rich && MailText.IsBody(rich)
                 && (rich.Text.Contains("\\strike", StringComparison.Ordinal) || rich.Text.Contains("<s>", StringComparison.Ordinal))),
-            FailsDmarc = SenderVerdict.FailsDmarc(message),
+            FailsDmarc = SenderVerdict.FailsDmarcPolicy(message),
             IsSenderVerified = SenderVerdict.IsVerified(message, settings.Inbox.Checker),
         };
     }

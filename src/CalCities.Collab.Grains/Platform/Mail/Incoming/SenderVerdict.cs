@@ -13,22 +13,28 @@ internal static partial class SenderVerdict
     [GeneratedRegex(@"\bdmarc\s*=\s*fail", MailWords.Linear)]
     private static partial Regex DmarcFailure { get; }
 
+    /// <summary>Google and OpenDMARC write "p=REJECT", Microsoft "action=oreject" or "action=pct.reject", others "policy=reject".</summary>
+    [GeneratedRegex(@"\bdmarc\s*=\s*fail[^;]*\b(p|dis|action|policy(\.dmarc)?)=(o|pct\.)?(reject|quarantine)", MailWords.Linear)]
+    private static partial Regex EnforcedDmarcFailure { get; }
+
     /// <summary>It must end the header, since a sender chooses some of the values before it.</summary>
     [GeneratedRegex(@";\s*dmarc=fail\s+action=none\s[^;]*;\s*compauth=pass\s+reason=130[;\s]*$", MailWords.Linear)]
     private static partial Regex PassedByTrustedGateway { get; }
 
     /// <summary>
-    /// A forger can add a verdict, but can't remove that of the receiving server. So any failure counts, and only the topmost header, which
-    /// is that server's, can excuse its own.
+    /// Whether it fails DMARC for a domain that asks to have such email rejected or quarantined. Under "p=none" a city is still setting
+    /// DMARC up, and its officials' own email often fails. That email is only unverified, so its sender can confirm it.
     /// </summary>
-    public static bool FailsDmarc(MimeMessage message) => VerdictsOf(message).Select(header => header.Value)
-        .Where((verdict, place) => place > 0 || !PassedByTrustedGateway.IsMatch(verdict)).Any(DmarcFailure.IsMatch);
+    public static bool FailsDmarcPolicy(MimeMessage message) =>
+        VerdictsOf(message).Any(header => EnforcedDmarcFailure.IsMatch(header.Value));
 
     /// <summary>Whether the receiving server confirms that the email comes from its sender's domain.</summary>
     /// <param name="checker">That server's name. Without one, even the topmost header may be a forger's.</param>
     public static bool IsVerified(MimeMessage message, string? checker)
     {
-        if (checker is null || message.From.Mailboxes.ToList() is not [var from] || FailsDmarc(message))
+        if (checker is null || message.From.Mailboxes.ToList() is not [var from])
+            return false;
+        if (UnexcusedVerdicts(message).Any(DmarcFailure.IsMatch))
             return false;
         var isMicrosoft = IsSame(checker, MailProvider.MicrosoftChecker);
         if (isMicrosoft && IsFromOwnOrganization(message))
@@ -40,6 +46,13 @@ internal static partial class SenderVerdict
             return false;
         return (isMicrosoft && PassedByTrustedGateway.IsMatch(topmost.Value)) || verdict.Results.Any(result => Passes(result, from.Domain));
     }
+
+    /// <summary>
+    /// A forger can add a verdict, but can't remove that of the receiving server. So any failure counts, and only the topmost header, which
+    /// is that server's, can excuse its own.
+    /// </summary>
+    private static IEnumerable<string> UnexcusedVerdicts(MimeMessage message) => VerdictsOf(message).Select(header => header.Value)
+        .Where((verdict, place) => place > 0 || !PassedByTrustedGateway.IsMatch(verdict));
 
     private static IEnumerable<Header> VerdictsOf(MimeMessage message) =>
         message.Headers.Where(header => header.Id == HeaderId.AuthenticationResults);
