@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Calendars;
@@ -9,7 +10,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Live;
-using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Settings;
@@ -42,7 +42,7 @@ internal static class FeedEndpoints
             var mine = (await meetings.Since(PastMeetings, http.RequestAborted)).Rows.Where(row =>
                 MeetingFact.MayBeSeenBy(viewer.Profile, row.Group)
                 && (following?.Follows(SubjectId.Of(row.Group.Stream)) == true || (viewer.Profile.RoleIn(row.Group) is not null && following?.Mutes(row.Group) != true)));
-            var entries = await EntriesOf(http, viewer, key, mine);
+            var entries = await EntriesOf(http, viewer, mine);
             // Only measures that staff entered have a day of their own; there are few.
             foreach (var bill in (following?.Followed.Subjects ?? []).Select(subject => new SubjectId(subject)).Where(subject => subject.Type == SubjectId.Bill).Select(subject => new BillId(subject.Key)).Where(id => BillNumber.Of(id)?.Kind is not null))
             {
@@ -108,11 +108,11 @@ internal static class FeedEndpoints
         if ((await groups.All()).FirstOrDefault(row => row.Group.Value == group) is not { } found)
             return Results.NotFound();
         var name = await discreet.MayBeInCalendar(viewer, found.Group) ? found.Name : "CalCities Collab";
-        return Calendar(http, name, await EntriesOf(http, viewer, key, (await meetings.Of(found.Group, http.RequestAborted)).Rows));
+        return Calendar(http, name, await EntriesOf(http, viewer, (await meetings.Of(found.Group, http.RequestAborted)).Rows));
     }
 
     /// <summary>A hidden seat's meetings only hold their time, since others may read a calendar.</summary>
-    private static async Task<List<CalendarItem>> EntriesOf(HttpContext http, Viewer viewer, string key, IEnumerable<MeetingRow> rows)
+    private static async Task<List<CalendarItem>> EntriesOf(HttpContext http, Viewer viewer, IEnumerable<MeetingRow> rows)
     {
         var discreet = http.RequestServices.GetRequiredService<DiscreetNotices>();
         var known = rows.Where(row => row.MayBeKnownTo(viewer.Profile)).ToList();
@@ -123,12 +123,15 @@ internal static class FeedEndpoints
                 named.Add(group);
         }
 
+        if (known.TrueForAll(row => named.Contains(row.Group)))
+            return known.ConvertAll(row => CalendarItem.Of(row, OriginOf(http)));
+        var secret = await http.RequestServices.GetRequiredService<IAccountBook>().KeyForIds(http.RequestAborted);
         return known.ConvertAll(row => named.Contains(row.Group) ? CalendarItem.Of(row, OriginOf(http)) : Unnamed(row));
 
-        // The feed's key goes into the id, so that no guess of the meeting's can be checked against it.
+        // The id is the same in every download. No guess of the meeting can be checked against it, and no two members share it.
         CalendarItem Unnamed(MeetingRow row) => CalendarItem.Of(row, OriginOf(http)) with
         {
-            Id = $"meeting-{OutgoingMail.IdOf($"{key}/{row.Meeting}")}",
+            Id = $"meeting-{secret.Digest($"calendar/{viewer.Member}/{row.Meeting}")}",
             Title = "League meeting",
             Place = "",
             Words = "The details are in the hub.",
@@ -171,13 +174,14 @@ internal static class FeedEndpoints
         if (await http.Viewer() is not { } viewer || await MeetingFiles.Look(topics, http, id) is not { Plan: { } plan } view)
             return Results.NotFound();
         var rows = (await meetings.Of(plan.Group, http.RequestAborted)).Rows.Where(row => row.Meeting == view.Meeting);
-        return Calendar(http, "CalCities Collab", await EntriesOf(http, viewer, key: Guid.NewGuid().ToString("N"), rows));
+        return Calendar(http, name: null, await EntriesOf(http, viewer, rows));
     }
 
-    private static IResult Calendar(HttpContext http, string name, IEnumerable<CalendarItem> entries)
+    private static IResult Calendar(HttpContext http, string? name, IEnumerable<CalendarItem> entries)
     {
         var demo = DemoOf(http);
-        var text = CalendarText.Of(demo.Labeled(name), entries.Select(entry => entry.Labeled(demo)), OriginOf(http));
+        var label = name is null ? null : demo.Labeled(name);
+        var text = CalendarText.Of(label, entries.Select(entry => entry.Labeled(demo)), OriginOf(http));
         return Tagged(Encoding.UTF8.GetBytes(text), "text/calendar; charset=utf-8");
     }
 

@@ -78,6 +78,7 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         await OutsidersAndVisitorsFindNothing();
         Assert.False(NamesTheCaucus(await HerCalendar()));
         Assert.Contains("SUMMARY:League meeting", await HerCalendar(), StringComparison.Ordinal);
+        await HerCalendarFileKeepsAnIdOfItsOwn();
 
         mails.Clear();
         await Inbox.NameCaucus(Caucus.Value, OutgoingMail.IdOf(MailingHost.AddressOf(her)));
@@ -241,6 +242,23 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         var agenda = (await own.Read($"/agendas/{Gathering}")).Body!.TextContent;
         Assert.Contains(Street, agenda, StringComparison.Ordinal);
         Assert.DoesNotContain("The public may attend", agenda, StringComparison.Ordinal);
+    }
+
+    private async Task HerCalendarFileKeepsAnIdOfItsOwn()
+    {
+        var id = await IdInDownload(her);
+
+        Assert.Equal(id, await IdInDownload(her));
+        Assert.Contains(id, await HerCalendar(), StringComparison.Ordinal);
+        Assert.NotEqual(id, await IdInDownload(chair), StringComparer.Ordinal);
+
+        async Task<string> IdInDownload(MemberId member)
+        {
+            using var browser = await hub.Host.Browser(member);
+            var file = await browser.GetStringAsync(new Uri($"/meetings/{Gathering}/calendar.ics", UriKind.Relative), Cancel);
+            Assert.False(member == her && NamesTheCaucus(file));
+            return file.Split('\n').Single(line => line.StartsWith("UID:", StringComparison.Ordinal));
+        }
     }
 
     private async Task<string> HerCalendar()
