@@ -19,6 +19,16 @@ internal sealed record SignOn(string Name)
 
     /// <summary>What a member's list of linked sign-ons calls this account at the provider.</summary>
     public string Label(string account) => $"{Name}: {account}";
+
+    /// <summary>
+    /// The provider under which a token's link is stored. Entra ID's guests have one of their own, because earlier releases linked them
+    /// under the issuer by their address alone. No real issuer has a fragment.
+    /// </summary>
+    public static string ProviderOf(ClaimsPrincipal token)
+    {
+        var issuer = token.FindFirstValue("iss")!;
+        return VerifiedAddress.IsGuest(token.FindFirstValue) ? $"{issuer}#guests" : issuer;
+    }
 }
 
 internal static class SignOnHosting
@@ -132,7 +142,9 @@ internal static class SignOnHosting
     {
         var services = context.HttpContext.RequestServices;
         var users = services.GetRequiredService<UserManager<Account>>();
-        var (issuer, subject) = (context.Principal!.FindFirstValue("iss")!, context.Principal!.FindFirstValue("sub")!);
+        var issuer = SignOn.ProviderOf(context.Principal!);
+        var subject = context.Principal!.FindFirstValue("sub")!;
+        await services.GetRequiredService<SignOnLinks>().EndEarlierLinkOfGuest(context.Principal!);
         var account = await users.FindByLoginAsync(issuer, subject);
         if (account is null)
         {
@@ -179,7 +191,8 @@ internal static class SignOnHosting
             if (await VerifiedAddress.Of(context.Principal!, (string?)http.Items[AccessToken], signOn, http.RequestAborted) is { } email)
                 return email;
             await http.RequestServices.GetRequiredService<IAudit>().Note(
-                "", "sign-in refused", "by the league's sign-on: no address with email_verified (Google: and hd) or one tenant's xms_edov");
+                "", "sign-in refused",
+                "by the league's sign-on: a guest, or no address with email_verified (Google: and hd) or one tenant's xms_edov");
             Turn(context, SignInRefusals.SignOnUnverified);
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonException or TaskCanceledException)

@@ -41,7 +41,7 @@ internal sealed class SignOnLinks(
     {
         var subject = token.FindFirstValue("sub")!;
         var label = PlainText.Line(email ?? token.FindFirstValue("preferred_username") ?? token.FindFirstValue("name") ?? subject);
-        var offer = new SignOnOffer(session, token.FindFirstValue("iss")!, subject, email, label[..Math.Min(label.Length, MaxLabel)]);
+        var offer = new SignOnOffer(session, SignOn.ProviderOf(token), subject, email, label[..Math.Min(label.Length, MaxLabel)]);
         return protector.Protect(JsonSerializer.Serialize(offer));
     }
 
@@ -81,6 +81,22 @@ internal sealed class SignOnLinks(
         await audit.Note(member.Value, "sign-on linked", offer.Issuer);
         await outbox.Send(Mails.SignOnLinked(member, address, origin, signOn.Name));
         return null;
+    }
+
+    /// <summary>Removes the link that an earlier release may have made for this guest of Entra ID, and ends its sessions.</summary>
+    public async Task EndEarlierLinkOfGuest(ClaimsPrincipal token)
+    {
+        if (!VerifiedAddress.IsGuest(token.FindFirstValue))
+            return;
+        var issuer = token.FindFirstValue("iss")!;
+        var subject = token.FindFirstValue("sub")!;
+        if (await users.FindByLoginAsync(issuer, subject) is not { } account)
+            return;
+        var access = grains.GetGrain<IAccessGrain>(account.Id);
+        foreach (var session in (await access.Sessions()).Where(session => session.By == SignInSession.BySignOn))
+            await access.End(session.Credential);
+        await users.RemoveLoginAsync(account, issuer, subject);
+        await audit.Note(account.Id, "sign-on unlinked", "By the hub, which had linked it without asking whether it is a guest’s.");
     }
 
     public async Task Unlink(MemberId member, string issuer, string subject)

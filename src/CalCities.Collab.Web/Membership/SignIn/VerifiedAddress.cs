@@ -16,6 +16,8 @@ internal static class VerifiedAddress
     /// <exception cref="JsonException">Its answer can't be read.</exception>
     public static async Task<string?> Of(ClaimsPrincipal token, string? accessToken, OpenIdConnectOptions signOn, CancellationToken cancel)
     {
+        if (IsGuest(token.FindFirstValue))
+            return null;
         if (InToken(token.FindFirstValue, signOn.Authority!) is { } address)
             return address;
         var (email, isVerified) = await AtUserInfo(token, accessToken, signOn, cancel);
@@ -41,6 +43,20 @@ internal static class VerifiedAddress
         string? Told(string claim) => told?.GetValueOrDefault(claim).ToString();
     }
 
+    /// <summary>
+    /// Whether it is Entra ID's token for someone from outside the directory. Its xms_edov is also true for a personal account that once
+    /// proved an address, whoever owns that now. A guest's "idp" names another provider, and the optional "acct" is 1.
+    /// </summary>
+    internal static bool IsGuest(Func<string, string?> claim)
+    {
+        if (TenantOf(claim) is not { } tenant)
+            return false;
+        if (claim("acct") is "1")
+            return true;
+        string?[] ownNames = [claim("iss"), $"https://sts.windows.net/{tenant}/"];
+        return claim("idp") is { Length: > 0 } provider && !ownNames.Contains(provider, StringComparer.OrdinalIgnoreCase);
+    }
+
     /// <summary>Entra ID has no email_verified: its xms_edov says that the owner of the address's domain is verified.</summary>
     internal static string? InToken(Func<string, string?> claim, string authority)
     {
@@ -64,9 +80,14 @@ internal static class VerifiedAddress
 
     /// <summary>The settings name one directory, and the token is of the directory that issued it.</summary>
     private static bool IsOfOneTenant(Func<string, string?> claim, string authority) =>
-        claim("tid") is { Length: > 0 } tenant
-        && claim("iss")?.Split('/').Contains(tenant, StringComparer.OrdinalIgnoreCase) == true
+        TenantOf(claim) is { } tenant
         && !authority.Split('/').Append(tenant).Intersect(OfEverybody, StringComparer.OrdinalIgnoreCase).Any();
+
+    /// <summary>The directory of Entra ID that issued the token; null for any other token.</summary>
+    private static string? TenantOf(Func<string, string?> claim) =>
+        claim("tid") is { Length: > 0 } tenant && claim("iss")?.Split('/').Contains(tenant, StringComparer.OrdinalIgnoreCase) == true
+            ? tenant
+            : null;
 
     private static bool IsYes(string? said) => said is "true" or "True" or "1";
 }

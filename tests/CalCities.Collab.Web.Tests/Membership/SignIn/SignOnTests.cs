@@ -1,7 +1,9 @@
 using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Demo;
+using CalCities.Collab.Front;
 using CalCities.Collab.Security;
+using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -149,6 +151,38 @@ public sealed class SignOnTests(SignOnTests.Both shared) : IClassFixture<SignOnT
         provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", false));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
         provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", true));
+        Assert.Equal("/", await SignOn(browser));
+    }
+
+    [Theory]
+    [InlineData("idp", "live.com"), InlineData("idp", "https://sts.windows.net/another-directory/"), InlineData("acct", 1)]
+    public async Task A_guest_of_Entra_ID_links_first_even_if_an_earlier_release_linked_her_by_her_address(string claim, object value)
+    {
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", true), (claim, value));
+        var access = host.Grains.GetGrain<IAccessGrain>(clerk);
+        using var stranger = await host.Browser(null);
+        Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(stranger));
+
+        await Link(provider.Address);
+        await access.Begin("A browser", SignInSession.BySignOn);
+        Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(stranger));
+        Assert.Empty(await Issuers());
+        Assert.Empty(await access.Sessions());
+
+        using var own = await host.Browser(new MemberId(clerk));
+        var start = (await own.Read(SignOnLinks.Page)).QuerySelector("a[href*='/start']")!.GetAttribute("href")!;
+        await own.Press(await own.Read(await SignOn(own, start)), "Link it to my account");
+        using var later = await host.Browser(null);
+        Assert.Equal("/", await SignOn(later));
+    }
+
+    [Fact]
+    public async Task A_member_of_the_directory_is_no_guest_although_her_token_names_its_provider()
+    {
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", true), ("acct", 0),
+            ("idp", $"https://sts.windows.net/{TokenForms.Tenant}/"));
+        using var browser = await host.Browser(null);
+
         Assert.Equal("/", await SignOn(browser));
     }
 
