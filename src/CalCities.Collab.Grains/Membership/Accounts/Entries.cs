@@ -19,6 +19,9 @@ internal sealed record Entries(ImmutableList<Entry> Issued)
     /// <summary>Mails to one account in an hour, whoever asks for them; nobody needs more, and a mailbox isn't flooded.</summary>
     public const int MailsAnHour = 12;
 
+    /// <summary>Anyone can request a member's links. After so many that went unused in a day, she gets one at a time.</summary>
+    public const int UnusedLinksADay = 4;
+
     /// <summary>Wrong codes until all open ones end; a code is one of 25,600,000,000.</summary>
     public const int MaxWrongTries = 5;
 
@@ -32,6 +35,9 @@ internal sealed record Entries(ImmutableList<Entry> Issued)
 
     /// <summary>A code is short, so its hash is slow: some 20 ms.</summary>
     private const int CodeRounds = 100_000;
+
+    /// <summary>A link that is the only one lasts until the next can be sent, so that her mailbox always has one that works.</summary>
+    private static readonly TimeSpan SingleLinkLasts = TimeSpan.FromHours(4), Day = TimeSpan.FromHours(24);
 
     public Entries() : this([]) { }
 
@@ -56,6 +62,26 @@ internal sealed record Entries(ImmutableList<Entry> Issued)
         var kept = kind == EntryKind.ClerkCode ? Issued.RemoveAll(other => other.Kind == EntryKind.ClerkCode) : Issued;
         kept = kept.Count >= MaxKept ? kept.RemoveRange(0, kept.Count - MaxKept + 1) : kept;
         return (new Entries(kept.Add(entry)), new IssuedEntry(secret, code, entry.Ends));
+    }
+
+    /// <summary>With a link that someone has requested; null while she gets one at a time and the last still works.</summary>
+    /// <param name="isShort">The hub is short of emails, so this one must do for a day.</param>
+    public (Entries After, IssuedEntry Issued)? Request(string by, DateTimeOffset now, bool isShort)
+    {
+        var lastUse = Issued.Max(entry => entry.Used) ?? DateTimeOffset.MinValue;
+        // A link that was ended ends before it was made. It may have gone to a wrong address, so it doesn't count.
+        var unused = Issued.FindAll(entry => entry is { Kind: EntryKind.Mail, Used: null }
+            && entry.Ends > entry.Made && entry.Made >= lastUse && now - entry.Made < Day);
+        var isSingle = isShort || unused.Count >= UnusedLinksADay;
+        if (isSingle && unused.Exists(entry => entry.Ends > now && entry.Ends - entry.Made >= SingleLinkLasts))
+            return null;
+        if (Issue(EntryKind.Mail, by, now) is not var (after, issued))
+            return null;
+        if (!isSingle)
+            return (after, issued);
+        var ends = now + (isShort ? Day : SingleLinkLasts);
+        var lengthened = after.Issued.SetItem(after.Issued.Count - 1, after.Issued[^1] with { Ends = ends });
+        return (new Entries(lengthened), issued with { Ends = ends });
     }
 
     public EntryAnswer Look(string secret, DateTimeOffset now) => Find(secret) is { } entry ? Answer(entry, StateOf(entry, now)) : EntryAnswer.Unknown;

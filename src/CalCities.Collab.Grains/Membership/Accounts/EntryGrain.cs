@@ -14,6 +14,14 @@ internal sealed class EntryGrain([PersistentState("entries", GrainLog.StorageNam
         return issued;
     }
 
+    public async Task<IssuedEntry?> Request(bool isShort)
+    {
+        if (entries.State.Request(this.GetPrimaryKeyString(), clock.GetUtcNow(), isShort) is not var (after, issued))
+            return null;
+        await Save(after);
+        return issued;
+    }
+
     public Task<EntryAnswer> Look(string secret) => Task.FromResult(entries.State.Look(secret, clock.GetUtcNow()));
 
     public Task<EntryAnswer> Use(string secret) => Save(entries.State.Use(secret, clock.GetUtcNow()));

@@ -13,6 +13,11 @@ public interface IEntryGrain : IGrainWithStringKey
     [Alias("Issue")]
     Task<IssuedEntry?> Issue(EntryKind kind, string by, MeetingId? meeting = null);
 
+    /// <summary>Issues a link that anyone may have requested. Null: enough unused ones have gone out.</summary>
+    /// <param name="isShort">The hub is short of emails, so this one must do for a day.</param>
+    [Alias("Request")]
+    Task<IssuedEntry?> Request(bool isShort);
+
     /// <summary>How a link stands; this uses nothing up, for mail scanners open links too.</summary>
     [Alias("Look")]
     Task<EntryAnswer> Look(string secret);

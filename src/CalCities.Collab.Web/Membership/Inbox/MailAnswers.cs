@@ -24,20 +24,28 @@ internal sealed record AnswerMail(MemberId Member, string Subject, string Reason
 /// <summary>Finds who sent an email, and answers them. An answer goes only to an account's own address, whatever the email names.</summary>
 internal sealed class MailAnswers(IAccountBook book, IOutbox outbox, TimeProvider clock) : IDisposable
 {
-    public const int UnprovenPerHour = 10;
+    /// <summary>Each gets an answer, so without the daily cap a few forged addresses could use up the day's emails.</summary>
+    public const int UnprovenPerHour = 10, UnprovenPerDay = 20;
 
-    private readonly PartitionedRateLimiter<MemberId> unproven = PartitionedRateLimiter.Create<MemberId, MemberId>(member =>
-        RateLimitPartition.GetFixedWindowLimiter(member, _ => new() { PermitLimit = UnprovenPerHour, Window = TimeSpan.FromHours(1) }));
+    private readonly PartitionedRateLimiter<MemberId> hourly = Limiter(UnprovenPerHour, TimeSpan.FromHours(1));
+    private readonly PartitionedRateLimiter<MemberId> daily = Limiter(UnprovenPerDay, TimeSpan.FromDays(1));
 
-    public void Dispose() => unproven.Dispose();
+    public void Dispose()
+    {
+        hourly.Dispose();
+        daily.Dispose();
+    }
 
     /// <summary>An email without a key may be forged, and must not let a stranger flood a member. Null while it may be answered.</summary>
     public MailOutcome? ValidateUnproven(MemberId member)
     {
-        using var lease = unproven.AttemptAcquire(member);
-        return lease.IsAcquired
-            ? null
-            : new MailOutcome.SetAside($"More than {UnprovenPerHour} emails without a valid reply address came from it in an hour.");
+        using var ofHour = hourly.AttemptAcquire(member);
+        if (!ofHour.IsAcquired)
+            return new MailOutcome.SetAside($"More than {UnprovenPerHour} emails without a valid reply address came from it in an hour.");
+        using var ofDay = daily.AttemptAcquire(member);
+        if (!ofDay.IsAcquired)
+            return new MailOutcome.SetAside($"More than {UnprovenPerDay} emails without a valid reply address came from it in a day.");
+        return null;
     }
 
     /// <summary>Null unless it is from an account's address and its sender is not known to be forged.</summary>
@@ -60,6 +68,9 @@ internal sealed class MailAnswers(IAccountBook book, IOutbox outbox, TimeProvide
         if ((await book.EmailsOf([member])).TryGetValue(member, out var to))
             await outbox.Send(new(member, AnswerMail.MailKind, to, answer, DateTimeOffset.MaxValue) { Id = id, NotBefore = notBefore });
     }
+
+    private static PartitionedRateLimiter<MemberId> Limiter(int most, TimeSpan window) => PartitionedRateLimiter.Create<MemberId, MemberId>(
+        member => RateLimitPartition.GetFixedWindowLimiter(member, _ => new() { PermitLimit = most, Window = window }));
 }
 
 internal sealed class AnswerMailWriter(IAccountBook book, MailLinks links, DiscreetNotices discreet) : MailWriter<AnswerMail>

@@ -23,7 +23,8 @@ internal static class Mails
         _ => "News from their inbox",
     };
 
-    public static OutgoingMail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(
+    public static OutgoingMail SignIn(
+        MemberId member, string to, string origin, IssuedEntry issued, string returnUrl, DateTimeOffset now) => new(
         member, SignInKind, to, "Your sign-in link for CalCities Collab",
         $"""
         We received a request to sign in to CalCities Collab with your email address.
@@ -34,7 +35,7 @@ internal static class Mails
         To sign in on another device, go to {origin}/signin/code and enter your email address and this code:
         {issued.Code[..4]} {issued.Code[4..]}
 
-        The link and code work once and expire in 30 minutes. If you didn't request this, ignore it. No one can sign in without it.
+        {Expiry(issued, now)} If you didn't request this, ignore it. No one can sign in without it.
         """, issued.Ends, new("Sign in", SignInLink(member, origin, issued, returnUrl)));
 
     public static OutgoingMail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
@@ -60,6 +61,11 @@ internal static class Mails
 
         If you did not expect this, you can ignore it.
         """, issued.Ends, new("Accept the invitation", $"{origin}/invitation/{EntryToken.Of(member, issued.Secret)}"));
+
+    private static string Expiry(IssuedEntry issued, DateTimeOffset now) => issued.Ends - now > TimeSpan.FromHours(1)
+        ? $"The link and code work once, until {California.Appointment(issued.Ends)}. "
+            + "Keep this email: because many links went unused, you may get no other before then."
+        : "The link and code work once and expire in 30 minutes.";
 
     private static string SignInLink(MemberId member, string origin, IssuedEntry issued, string returnUrl) =>
         $"{origin}/signin/link/{EntryToken.Of(member, issued.Secret)}"

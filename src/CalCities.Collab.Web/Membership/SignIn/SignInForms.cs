@@ -20,7 +20,7 @@ internal static class SignInForms
                 return Back(SignInRefusals.TooMany, returnUrl);
             if (disk.IsFull)
                 return Back(SignInRefusals.DiskFull, returnUrl);
-            links.Ask(address, PasskeysHosting.Origin(http.Request), SignInEndpoints.Local(returnUrl));
+            links.Ask(address, PasskeysHosting.Origin(http.Request), SignInEndpoints.Local(returnUrl), http.Connection.RemoteIpAddress);
             return Results.LocalRedirect("/signin/sent");
         });
 
