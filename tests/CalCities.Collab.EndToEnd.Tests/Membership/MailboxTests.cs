@@ -1,3 +1,4 @@
+using CalCities.Collab.Backups;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -44,7 +45,7 @@ public sealed class MailboxTests
         """;
 
     [Fact]
-    public async Task The_hub_deletes_its_own_emails_and_their_bounces_for_good_and_nobody_else_s()
+    public async Task The_hub_deletes_its_own_emails_and_their_bounces_for_good_but_not_an_earlier_release_s_or_anybody_else_s()
     {
         await using var mailbox = await Dovecot.Start(Folders + LikeGmail);
         await using var server = new MailServer();
@@ -57,6 +58,7 @@ public sealed class MailboxTests
         withOtherId.MessageId = "replaced@provider.example";
         var (old, byStaff) = (WithPlainId("From an early release"), WithPlainId("By staff"));
         old.Headers.Add("Auto-Submitted", "auto-generated");
+        old.Headers.Add("X-Collab-Id", old.MessageId!.Split('@')[0]);
         byStaff.InReplyTo = link.MessageId;
 
         await mailbox.Deliver(MailProgram.Bounce($"Message-ID: <{link.MessageId}>"));
@@ -64,10 +66,11 @@ public sealed class MailboxTests
         await mailbox.Deliver(await Sent("c@city.example", "Left by a crash"), "Bin");
         foreach (var message in new[] { byStaff, toItself, link, withoutHeader, withOtherId, old })
             await mailbox.Deliver(message, "Outgoing");
+        await Sent("d@city.example", "A sweep follows this one");
 
         await Polling.Until("the copies and the bounce are gone", async () =>
-            (await mailbox.Count("INBOX"), await mailbox.Count("Outgoing"), await mailbox.Count("Bin")) == (0, 2, 1));
-        Assert.Equal(["By staff", "To itself"], await mailbox.Subjects("Outgoing"));
+            (await mailbox.Count("INBOX"), await mailbox.Count("Outgoing"), await mailbox.Count("Bin")) == (0, 3, 1));
+        Assert.Equal(["By staff", "To itself", "From an early release"], await mailbox.Subjects("Outgoing"));
         Assert.Equal(["Deleted by staff"], await mailbox.Subjects("Bin"));
         Assert.Equal((0, 0), (await mailbox.Count("Everything"), await mailbox.Count("Hub handled")));
         Assert.True(Assert.Single(await outbox.Failed()).HasBounced);
@@ -83,6 +86,48 @@ public sealed class MailboxTests
             var message = MailProgram.Write("hub@league.example", "mayor@city.example", subject, "Text");
             message.MessageId = $"{Guid.NewGuid():N}@league.example";
             return message;
+        }
+    }
+
+    [Fact]
+    public async Task A_restored_hub_leaves_the_mailbox_alone_until_email_is_released_and_a_legal_hold_keeps_copies_and_bounces()
+    {
+        await using var mailbox = await Dovecot.Start(Folders);
+        await using var server = new MailServer();
+        await using var database = HubDatabase.OnSqlite();
+        await (await InProcessHub.Start(database, settings: ["--Demo:Enabled=false"])).DisposeAsync();
+        await database.Tamper("insert into recovery_marks values ('restored', 1)");
+        await using var host = await InProcessHub.Start(database, settings: ["--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        var actions = host.Services.GetRequiredService<RecoveryActions>();
+        var admin = new MemberId("admin");
+        var link = await Sent(DateTimeOffset.MinValue);
+        await mailbox.Deliver(MailProgram.Bounce($"Message-ID: <{link.MessageId}>"));
+        await mailbox.Deliver(link, "Outgoing");
+
+        await TwoRoundsOfTheMailLoop();
+        Assert.Equal((1, 1), (await mailbox.Count("INBOX"), await mailbox.Count("Outgoing")));
+
+        await actions.PlaceLegalHold(admin);
+        await actions.ReleaseEmail(admin, () => Task.FromResult(0));
+        await Polling.Until("the bounce is handled", async () => await mailbox.Count("Hub handled") == 1);
+        await TwoRoundsOfTheMailLoop();
+        Assert.Equal(1, await mailbox.Count("Outgoing"));
+
+        await actions.LiftLegalHold(admin, (await host.Services.GetRequiredService<RecoveryQueries>().LegalHoldSince())!.Value);
+        await Polling.Until("the copy is gone", async () => await mailbox.Count("Outgoing") == 0);
+
+        // Only the loop sends an email that isn't due yet, and each of its rounds also gives the mailbox a turn.
+        async Task TwoRoundsOfTheMailLoop()
+        {
+            for (var round = 0; round < 2; round++)
+                await Sent(host.Services.GetRequiredService<TimeProvider>().GetUtcNow().AddSeconds(1));
+        }
+
+        async Task<MimeMessage> Sent(DateTimeOffset notBefore)
+        {
+            var mail = new OutgoingMail(null, MailKinds.SignIn, "mayor@city.example", "Link", "Secret", DateTimeOffset.MaxValue);
+            await host.Services.GetRequiredService<IOutbox>().Send(mail with { NotBefore = notBefore });
+            return (await server.NextTo(mail.To)).Message;
         }
     }
 

@@ -54,6 +54,8 @@ public sealed class LostServerTests : IDisposable
         await Follow(next, "Restore from restic", PasswordTwice);
 
         await IsBack(next, evidence);
+        await AdminSees("No backup is copied until");
+        await ReleaseEmail();
         await AdminSees("The latest backup is copied");
     }
 
@@ -134,6 +136,19 @@ public sealed class LostServerTests : IDisposable
         var admin = await HubSession.SignIn(address, "admin");
         await Polling.Until($"/admin says: {phrases[^1]}", async () =>
             await Read(admin, "/admin") is var page && phrases.All(phrase => page.Contains(phrase, StringComparison.Ordinal)));
+    }
+
+    private async Task ReleaseEmail()
+    {
+        var admin = await HubSession.SignIn(address, "admin");
+        var field = (await Read(admin, "/admin")).Split("__RequestVerificationToken")[1];
+        var token = field.Split("value=\"")[1].Split('"')[0];
+        using var handler = new HttpClientHandler { CookieContainer = admin.Cookies };
+        using var browser = new HttpClient(handler);
+        using var form = new FormUrlEncodedContent(
+            [new("__RequestVerificationToken", token), new("_handler", "ReleaseInput"), new("shown", "0")]);
+        using var answer = await browser.PostAsync(new Uri(address, "/admin"), form, Cancel);
+        answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>Empty if the hub refuses it or doesn't answer.</summary>

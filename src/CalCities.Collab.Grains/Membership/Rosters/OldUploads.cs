@@ -16,6 +16,8 @@ public sealed partial class OldUploads(IHubDatabase database)
     /// <summary>Returns how many files it deleted. Several hosts may run it at once.</summary>
     public async Task<int> Delete(CancellationToken cancel)
     {
+        if (await new LegalHold(database).IsOn())
+            return 0;
         var count = await Execute($"delete from files where kind in ({Kinds})", null, cancel);
         if (count > 0)
             await FilePiece.RemoveOrphans(database, cancel);

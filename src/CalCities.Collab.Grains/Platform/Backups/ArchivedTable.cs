@@ -32,6 +32,8 @@ internal sealed record ArchivedTable(
         Files,
         new("file_pieces", ["file", "number", "length", "body"], ["body"], "file, number",
             Rows: $"file in (select id from files where {Files.Rows})"),
+        // Before the audit, which a restore would otherwise cut to its usual length.
+        new("legal_hold", ["id", "since"], [], "id"),
         new("audit", ["id", "at", "actor", "action", "detail"], [], "id"),
         new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name not like 'index:%'"),
         new("refused_policy_commands", ["command", "policy", "stream", "code", "sentence", "at"], [], "command"),

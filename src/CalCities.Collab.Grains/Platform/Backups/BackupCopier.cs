@@ -24,7 +24,10 @@ internal sealed class BackupCopier(
 
     public async Task Look(CancellationToken cancel)
     {
-        if (backups.Value.Copies && await Waiting() is not null)
+        // A restored hub may be a rehearsal, whose backup must not become the real hub's latest copy.
+        if (!backups.Value.Copies || await RecoveryMark.Restored.IsSet(database))
+            return;
+        if (await Waiting() is not null)
             await ClusterLock.RunAlone(setting, "copy", () => TryCopy(cancel), cancel);
     }
 

@@ -22,6 +22,9 @@ public sealed class RecoveryQueries(IHubDatabase database, AuditQueries audit)
     /// <summary>The time that the hub was restored to; null once an admin has released its email.</summary>
     public Task<DateTimeOffset?> RestoredTo() => TimeOf(RecoveryMark.Restored);
 
+    /// <inheritdoc cref="LegalHold.Since"/>
+    public Task<DateTimeOffset?> LegalHoldSince() => new LegalHold(database).Since();
+
     /// <summary>The suspensions, withholdings and erasures that the restore to this time is known to have undone, oldest first.</summary>
     public async Task<IReadOnlyList<string>> Undone(DateTimeOffset restoredTo)
     {

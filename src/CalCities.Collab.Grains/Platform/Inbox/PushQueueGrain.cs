@@ -1,3 +1,5 @@
+using CalCities.Collab.Kernel.Log;
+
 namespace CalCities.Collab.Inbox;
 
 /// <summary>The key pair by which push services know this hub (RFC 8292), in base64url.</summary>
@@ -29,8 +31,8 @@ public interface IPushQueueGrain : IGrainWithStringKey
 /// <inheritdoc cref="IPushQueueGrain"/>
 [GrainType("push-queue")]
 internal sealed class PushQueueGrain(
-    [PersistentState("push-queue", GrainLog.StorageName)] IPersistentState<PushProgress> stored, InboxQueries queries)
-    : Grain, IPushQueueGrain
+    [PersistentState("push-queue", GrainLog.StorageName)] IPersistentState<PushProgress> stored, InboxQueries queries,
+    IHubDatabase database) : Grain, IPushQueueGrain
 {
     /// <summary>Stored only when something was due, which is enough never to push twice.</summary>
     private long looked;
@@ -47,6 +49,9 @@ internal sealed class PushQueueGrain(
         var after = Math.Max(looked, stored.State.UpTo);
         if (stored.State.Keys is null || await queries.Reached() is not { } reached || reached <= after)
             return [];
+        // A restored hub may be a rehearsal, and still knows members' real phones.
+        if (await RecoveryMark.Restored.IsSet(database))
+            return [];
         var members = await queries.ToPush(after, reached);
         if (!members.IsEmpty)
             await Save(stored.State with { UpTo = reached });
@@ -56,7 +61,7 @@ internal sealed class PushQueueGrain(
 
     public async Task<bool> TakeDay(DateOnly day)
     {
-        if (stored.State.Keys is null || day.DayNumber <= stored.State.LastDay)
+        if (stored.State.Keys is null || day.DayNumber <= stored.State.LastDay || await RecoveryMark.Restored.IsSet(database))
             return false;
         await Save(stored.State with { LastDay = day.DayNumber });
         return true;

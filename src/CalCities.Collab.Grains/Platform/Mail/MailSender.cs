@@ -38,7 +38,8 @@ internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, IHubData
             while (again)
             {
                 again = false;
-                sender.IsHeld = await RecoveryMark.Restored.Read(database) is not null;
+                sender.IsHeld = await RecoveryMark.Restored.IsSet(database);
+                sender.KeepsOldRows = await new LegalHold(database).IsOn();
                 await sender.SendDue();
             }
         }
@@ -77,11 +78,16 @@ internal sealed class MailSender(
     /// <summary>After a restore, only links that someone has just asked for go out.</summary>
     public bool IsHeld { get; set; }
 
+    /// <summary>Under a legal hold, the log of sent emails is kept whole.</summary>
+    public bool KeepsOldRows { get; set; }
+
     /// <summary>Sends what is due, as far as the pace and the daily budget allow, and gives up expired emails.</summary>
     public async Task SendDue()
     {
         var mail = settings.Value;
         await outbox.Expire(mail.IsSet ? pace.PausedFor ?? "It expired before its turn came." : "No mail server is set (Mail:Host).");
+        if (!KeepsOldRows)
+            await outbox.DeleteOldRows();
         if (!mail.IsSet)
             return;
         while (true)

@@ -22,13 +22,14 @@ internal sealed partial class MessageIds(IHubDatabase database)
     /// <summary>For an email that bypasses the outbox.</summary>
     public static string Random() => $"{Prefix}{Guid.NewGuid():N}";
 
-    /// <summary>Whether a hub wrote the email with these headers. A person's reply or forward has an id of its own.</summary>
-    public static bool IsFromTheHub(HeaderList headers)
+    /// <summary>
+    /// Whether a hub that deletes its copies wrote the email with these headers. The prefix came with that feature, so an email without it
+    /// was sent when copies were kept, and may be someone's record. A person's reply or forward has an id of its own.
+    /// </summary>
+    public static bool IsSweepable(HeaderList headers)
     {
-        var id = headers[HeaderId.MessageId]?.Trim(' ', '<').Split('@')[0] ?? "";
-        // The first releases sent no header of their own. Exchange's ids look like theirs, but a person's email isn't automatic.
-        return headers.Contains(MimeMessages.IdHeader) || IsEncrypted(id)
-            || (OutboxId.IsMatch(id) && headers["Auto-Submitted"] == "auto-generated");
+        var messageId = headers[HeaderId.MessageId]?.Trim(' ', '<').Split('@')[0] ?? "";
+        return IsEncrypted(messageId) || IsEncrypted(headers[MimeMessages.IdHeader]?.Trim() ?? "");
     }
 
     /// <summary>An outbox id is exactly one block of AES.</summary>

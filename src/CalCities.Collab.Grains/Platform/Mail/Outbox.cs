@@ -235,14 +235,24 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     /// <summary>For an email with nothing left to say, which is not a failure that an admin should look into.</summary>
     internal Task Drop(DueMail mail) => Write("delete from outbox where id = @id", new { id = mail.Id });
 
-    /// <summary>Gives up on expired emails, and deletes old rows.</summary>
+    /// <summary>Gives up on expired emails.</summary>
     internal async Task Expire(string why)
     {
         var now = clock.GetUtcNow();
         await Write(
             "update outbox set due = null, body = '', why = coalesce(why, @why) where due is not null and until <= @now",
             new { why, now = now.ToUnixTimeMilliseconds() });
-        await Write("delete from outbox where made < @before", new { before = (now - KeepFor).ToUnixTimeMilliseconds() });
+    }
+
+    internal Task DeleteOldRows() =>
+        Write("delete from outbox where made < @before", new { before = (clock.GetUtcNow() - KeepFor).ToUnixTimeMilliseconds() });
+
+    /// <summary>When the mail server last took an email; null if it never has.</summary>
+    internal async Task<DateTimeOffset?> LastSent()
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync();
+        var sent = await connection.ExecuteScalarAsync<long?>("select max(sent) from outbox where sent is not null");
+        return sent is { } time ? DateTimeOffset.FromUnixTimeMilliseconds(time) : null;
     }
 
     private async Task Write(string sql, object values)

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Log;
 using MailKit;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -6,9 +7,16 @@ using MimeKit;
 namespace CalCities.Collab.Mail;
 
 /// <summary>Deletes the provider's copies of the hub's emails from the Sent folder. They hold sign-in links and private posts.</summary>
-internal sealed class SentCopies(IOptions<MailSettings> settings, TimeProvider clock, ILogger<SentCopies> logger) : IDisposable
+internal sealed class SentCopies(
+    Outbox outbox, IHubDatabase database, IOptions<MailSettings> settings, TimeProvider clock, ILogger<SentCopies> logger) : IDisposable
 {
+    /// <summary>Sweeps follow the last email by these times, since a provider files its copy a while after it has taken it.</summary>
+    private static readonly TimeSpan[] Delays = [TimeSpan.Zero, TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(15), TimeSpan.FromHours(2)];
+
     private readonly MailboxConnection connection = new(clock, logger);
+
+    /// <summary>When the last sweep began. Null while one is owed: after a start, a failure or a legal hold.</summary>
+    private DateTimeOffset? swept;
 
     /// <summary>Why the copies can't be deleted now; null while they can.</summary>
     public string? Problem => connection.Problem;
@@ -38,12 +46,27 @@ internal sealed class SentCopies(IOptions<MailSettings> settings, TimeProvider c
             + $"{failure.Message} {remedy}. Or send through a relay, which keeps no copies.";
     }
 
-    public Task RemoveAll(CancellationToken cancel)
+    public static bool IsDue(DateTimeOffset? swept, DateTimeOffset? lastSent, DateTimeOffset now) =>
+        swept is null || Delays.Any(delay => swept < lastSent + delay && lastSent + delay <= now);
+
+    public async Task SweepIfDue(CancellationToken cancel)
     {
         var mail = settings.Value;
-        return mail.SentMailbox is { } account
-            ? connection.Use(mail, account, mailbox => Remove(mailbox, mail, cancel), failure => Explain(failure, mail), cancel)
-            : Task.CompletedTask;
+        if (mail.SentMailbox is not { } account)
+            return;
+        if (await new LegalHold(database).IsOn())
+        {
+            swept = null;
+            connection.Reset();
+            return;
+        }
+
+        var now = clock.GetUtcNow();
+        if (!IsDue(swept, await outbox.LastSent(), now))
+            return;
+        var isDone = await connection.Use(
+            mail, account, mailbox => Remove(mailbox, mail, cancel), failure => Explain(failure, mail), cancel);
+        swept = isDone ? now : null;
     }
 
     public void Dispose() => connection.Dispose();
@@ -57,7 +80,7 @@ internal sealed class SentCopies(IOptions<MailSettings> settings, TimeProvider c
     /// <summary>At Gmail, an email to the mailbox itself is one message in both Sent and the inbox, so it must stay.</summary>
     private static bool IsCopy(IMessageSummary email, MailSettings mail)
     {
-        if (email.Headers is not { } headers || !MessageIds.IsFromTheHub(headers))
+        if (email.Headers is not { } headers || !MessageIds.IsSweepable(headers))
             return false;
         if (email.GMailLabels?.Contains("\\Inbox", StringComparer.OrdinalIgnoreCase) == true)
             return false;

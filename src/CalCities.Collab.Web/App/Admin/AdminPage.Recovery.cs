@@ -28,7 +28,9 @@ public sealed partial class AdminPage
         var (archiver, copied) = (await Recovery.Archiver(), await Recovery.Copied());
         if (archiver is not null)
             yield return RecoveryStatus.OfArchiver(archiver, Now);
-        if (settings.Copies)
+        if (settings.Copies && await Recovery.RestoredTo() is not null)
+            yield return RecoveryStatus.CopyWaits;
+        else if (settings.Copies)
             yield return RecoveryStatus.OfCopy(copied, (await Recovery.LastOwnBackup())?.At, await Recovery.LastCopyAttempt(), Now);
         else if (archiver is null && settings.IsSet)
             yield return RecoveryStatus.NoCopy;

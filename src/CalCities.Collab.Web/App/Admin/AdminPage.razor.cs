@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel.Log;
@@ -53,8 +54,13 @@ public sealed partial class AdminPage
     [Inject] private IOptions<MailSettings> Mailing { get; set; } = default!;
     [Inject] private IncomingLog Incoming { get; set; } = default!;
     [Inject] private MailLinks Links { get; set; } = default!;
+    [Inject] private UnusedLinks Unused { get; set; } = default!;
 
-    protected override FormHandler[] Handlers => [On<RetryInput>(Retry), On<BackupInput>(BackUp), On<ReleaseInput>(Release)];
+    protected override FormHandler[] Handlers =>
+    [
+        On<RetryInput>(Retry), On<BackupInput>(BackUp), On<ReleaseInput>(Release), On<PlaceHoldInput>(PlaceHold),
+        On<LiftHoldInput>(LiftHold),
+    ];
 
     private string? Done => Asked("done") switch
     {
@@ -62,6 +68,9 @@ public sealed partial class AdminPage
         "backup" => "A backup was requested.",
         "released" => "Email is released.",
         "released-before" => "Email had already been released. The audit says by whom.",
+        "hold-placed" => "The legal hold is on. Ask your email provider to hold the hub’s mailbox too.",
+        "hold-lifted" => "The legal hold is lifted.",
+        "hold-lifted-before" => "That hold had already been lifted. The audit says by whom.",
         _ => null,
     };
 
@@ -113,6 +122,10 @@ public sealed partial class AdminPage
             yield return await Running();
         await foreach (var row in RecoveryRows())
             yield return row;
+        if (await LegalHoldRow() is { } hold)
+            yield return hold;
+        if (LinksRow(await Unused.Supply()) is { } links)
+            yield return links;
         if (all)
         {
             if (Loss.Found is { } found && Clock.GetUtcNow() - found < LossShownFor)
@@ -186,8 +199,25 @@ public sealed partial class AdminPage
         ]);
     }
 
+    /// <summary>Staff see it too, since they let in whoever gets no link.</summary>
+    private static StatusRow? LinksRow(LinkSupply supply)
+    {
+        const string Name = "Sign-in links", Cause = "Someone may be requesting links in members’ names.";
+        const string Remedy = "If a member gets none, open Accounts and press Invite again. Passkeys and sign-on still work.";
+        return supply switch
+        {
+            LinkSupply.Short => new(Name, Tone.Gold, $"Unused links have taken a fifth of the day’s emails. {Cause}",
+                "Each account now gets one link at a time, which works for a day.", Remedy),
+            LinkSupply.None => new(Name, Tone.Red, $"Unused links have taken a third of the day’s emails, so no more are sent. {Cause}",
+                Remedy),
+            _ => null,
+        };
+    }
+
     private async Task<StatusRow> Mailbox()
     {
+        if (await Recovery.RestoredTo() is not null)
+            return new("Replies by email", Tone.Gold, "The mailbox isn’t read until an admin releases email. Replies wait in it.");
         var (problem, aside) = (await Grains.GetGrain<IMailboxGrain>(IMailboxGrain.Key).Problem(), await Incoming.SetAside(MailsShown));
         return new("Replies by email", problem is null ? Due(aside.Any(mail => Clock.GetUtcNow() - mail.At < LossShownFor)) : Tone.Red,
         [

@@ -6,8 +6,8 @@ namespace CalCities.Collab.Admin;
 internal sealed class AdminRights : IRights
 {
     private static readonly Right Everything = new("all of it", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "see how the hub runs");
-    private static readonly Right Operate =
-        new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "retry parked steps", "back up now", "release email after a restore");
+    private static readonly Right Operate = new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins,
+        "retry parked steps", "back up now", "release email after a restore", "place or lift a legal hold");
 
     public static ImmutableArray<Right> Rows { get; } =
     [

@@ -55,6 +55,7 @@ internal static class KeepingCommands
         if (backups is not null)
             await CompareWithLaterBackups(keeper, to, backups);
         Say($"Email is held, except sign-in links, until an admin releases it at /admin.");
+        Say($"{RecoveryStatus.WhatElseWaits}");
         if (keeper.EndsSessions)
         {
             Say($"The next start ends all sessions, tokens and private links, unlinks sign-ons and pauses passkeys.");

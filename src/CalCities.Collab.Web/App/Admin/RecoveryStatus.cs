@@ -8,7 +8,11 @@ internal static class RecoveryStatus
 {
     public const string WhatToRepeat =
         "Everything after that time is undone. Repeat any later erasure of a file, withholding of a post, suspension of an account, "
-        + "change of an email address, or removal of a seat, duty or assistant.";
+        + "change of an email address, removal of a seat, duty or assistant, or legal hold.";
+
+    public const string WhatElseWaits =
+        "Until then the hub also leaves its mailbox alone, sends no notifications, and neither copies nor deletes backups. "
+        + "If this is a rehearsal or a spare copy, don’t release it.";
 
     public const string KnownToRepeat = "A later backup shows that these were undone:";
 
@@ -23,13 +27,15 @@ internal static class RecoveryStatus
     public static StatusRow NoCopy { get; } = new(CopyName, Tone.Gold,
         "The hub knows of no copy. If this server is lost, its backups are lost with it.", "Set Backups:CopyProgram to have them copied.");
 
+    public static StatusRow CopyWaits { get; } = new(CopyName, Tone.Gold, "No backup is copied until an admin releases email.");
+
     public static StatusRow OfRestore(DateTimeOffset to, IReadOnlyList<string> undone, int waiting) => new(
         "Restored from a backup", Tone.Red,
     [
         $"The hub was restored to {California.DateAndTime(to)}", WhatToRepeat, undone.Count == 0 ? null : KnownToRepeat, .. undone,
         "Tell members, so that they can redo what was lost.",
         $"Email is held until an admin releases it, except sign-in links. Waiting now: {Plural.Of(waiting, "email")}.",
-        waiting == 0 ? null : "Some may have been sent before the restore.",
+        waiting == 0 ? null : "Some may have been sent before the restore.", WhatElseWaits,
     ]);
 
     public static StatusRow OfBackup(BackupSettings settings, AuditEntry? good, AuditEntry? failed, bool isRequested, DateTimeOffset now)

@@ -19,6 +19,7 @@ internal static class RowsOfEveryTable
             insert into texts (hash, body) values (@hash, @text);
             insert into audit (at, actor, action, detail) values (1, 'clerk', 'signed-in', @anything), (2, 'clerk', '', '');
             insert into reply_keys values ('secret', 'eq-chair', 'thread/bins', 'stamp');
+            insert into legal_hold values (1, 4);
             insert into paused_passkeys values (@text);
             insert into sent_notices values ('member', 'email', 1, 0, 4);
             insert into sent_mail values ('secret', 'hash', 4, @anything);

@@ -24,7 +24,8 @@ internal sealed class FileCleanup(IHubDatabase database, TimeProvider clock, ILo
     {
         var now = Clock.GetUtcNow().ToUnixTimeMilliseconds();
         await Execute($"delete from files where expires <= @now and kind like '{FileKind.PreviewPrefix}%'", new { now }, cancel);
-        var expired = await Query<(string Id, string? Hash)>("select id, hash from files where expires <= @now", new { now }, cancel);
+        var expired = await Query<(string Id, string? Hash)>(
+            $"select id, hash from files where expires <= @now and {LegalHold.IsOffInSql}", new { now }, cancel);
         var head = (await Query<long>("select position from head", null, cancel))[0];
         var unnamed = await Unnamed([.. expired.Select(file => file.Hash).OfType<string>()], head, cancel);
         foreach (var (id, hash) in expired)

@@ -15,7 +15,7 @@ internal sealed record RecoveryMark(string Name)
     /// <summary>When the latest backup that reached another machine was made.</summary>
     public static readonly RecoveryMark Copied = new("copied");
 
-    /// <summary>The time that the hub was restored to. Email is held while this is set.</summary>
+    /// <summary>The time that the hub was restored to. While this is set, it may be a spare copy, and acts on nothing outside.</summary>
     public static readonly RecoveryMark Restored = new("restored");
 
     /// <summary>Set if the next start must end all sessions.</summary>
@@ -26,6 +26,8 @@ internal sealed record RecoveryMark(string Name)
 
     public Task<long?> Read(IHubDatabase database) => database.Read(connection =>
         connection.ExecuteScalarAsync<long?>("select value from recovery_marks where name = @Name", new { Name }));
+
+    public async Task<bool> IsSet(IHubDatabase database) => await Read(database) is not null;
 
     public Task Set(IHubDatabase database, long value) => database.Write((connection, transaction) => Set(connection, value, transaction));
 

@@ -47,8 +47,8 @@ public sealed class IncomingLog(IHubDatabase database, TimeProvider clock)
 
     private Task Insert(string id, string member, string sender, string body) => database.Write((connection, transaction) =>
         connection.ExecuteAsync(
-            """
-            delete from incoming_mail where at < @Oldest;
+            $"""
+            delete from incoming_mail where at < @Oldest and {LegalHold.IsOffInSql};
             insert into incoming_mail (id, at, member, sender, body) values (@id, @at, @member, @sender, @body)
             on conflict (id) do update set body = excluded.body where incoming_mail.member = excluded.member
             """, new { id, at = clock.GetUtcNow().ToUnixTimeMilliseconds(), member, sender, body, Oldest }, transaction));

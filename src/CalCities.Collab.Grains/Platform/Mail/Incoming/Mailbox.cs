@@ -113,7 +113,7 @@ internal sealed class Mailbox : IDisposable
     /// <summary>Headers that are fetched at once. A mailbox may hold years of email when the hub first looks.</summary>
     private const int AtOnce = 500;
 
-    private static readonly string[] SortingHeaders = ["Message-ID", "To", "Cc", "Auto-Submitted", MimeMessages.IdHeader];
+    private static readonly string[] SortingHeaders = ["Message-ID", "To", "Cc", MimeMessages.IdHeader];
 
     /// <summary>For servers that don't mark their folders (RFC 6154).</summary>
     private static readonly Dictionary<FolderAttributes, string[]> UsualNames = new()
@@ -124,7 +124,7 @@ internal sealed class Mailbox : IDisposable
     };
 
     /// <summary>Emails that were looked at and left alone, so that their headers are fetched once.</summary>
-    private readonly HashSet<(string Folder, uint Validity, uint Id)> leftAlone = [];
+    public HashSet<(string Folder, uint Validity, uint Id)> LeftAlone { private get; set; } = [];
 
     private readonly Dictionary<FolderAttributes, IMailFolder?> byUse = [];
 
@@ -213,7 +213,7 @@ internal sealed class Mailbox : IDisposable
     {
         await folder.OpenAsync(FolderAccess.ReadWrite, cancel);
         var items = more | MessageSummaryItems.UniqueId | (IsGmail ? MessageSummaryItems.GMailLabels : MessageSummaryItems.None);
-        var unseen = (await folder.SearchAsync(SearchQuery.All, cancel)).Where(id => !leftAlone.Contains(KeyOf(id))).ToList();
+        var unseen = (await folder.SearchAsync(SearchQuery.All, cancel)).Where(id => !LeftAlone.Contains(KeyOf(id))).ToList();
         List<UniqueId> chosen = [];
         foreach (var some in unseen.Chunk(AtOnce))
         {
@@ -223,7 +223,7 @@ internal sealed class Mailbox : IDisposable
                 if (isChosen(email))
                     chosen.Add(email.UniqueId);
                 else
-                    leftAlone.Add(KeyOf(email.UniqueId));
+                    LeftAlone.Add(KeyOf(email.UniqueId));
             }
         }
 
@@ -232,5 +232,3 @@ internal sealed class Mailbox : IDisposable
         (string, uint, uint) KeyOf(UniqueId id) => (folder.FullName, folder.UidValidity, id.Id);
     }
 }
-
-// The folders beside the inbox: Sent, Trash and Junk.

@@ -14,7 +14,7 @@ public interface IMailboxGrain : IGrainWithStringKey
 {
     public const string Key = "mailbox";
 
-    /// <summary>Reads what has arrived and clears the Sent folder, unless it is doing so already.</summary>
+    /// <summary>Reads what has arrived and clears the Sent folder if that is due, unless it is doing so already.</summary>
     [OneWay, AlwaysInterleave, Alias("Poke")]
     Task Poke();
 
@@ -29,19 +29,21 @@ public interface IMailboxGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="IMailboxGrain"/>
 [GrainType("mailbox")]
-internal sealed class MailboxGrain(MailboxReader reader, SentCopies copies, DiskRoom disk, IHostApplicationLifetime host)
-    : Grain, IMailboxGrain
+internal sealed class MailboxGrain(
+    MailboxReader reader, SentCopies copies, DiskRoom disk, IHubDatabase database, IHostApplicationLifetime host) : Grain, IMailboxGrain
 {
     private Task reading = Task.CompletedTask, removing = Task.CompletedTask;
 
-    public Task Poke()
+    public async Task Poke()
     {
+        // A restored hub may be a rehearsal, which must not take the real hub's replies.
+        if (await RecoveryMark.Restored.IsSet(database))
+            return;
         // On the pool: parsing a large email would hold up this grain's turns.
         if (reading.IsCompleted && !disk.IsFull)
             reading = Task.Run(() => reader.ReadAll(host.ApplicationStopping), host.ApplicationStopping);
         if (removing.IsCompleted)
-            removing = Task.Run(() => copies.RemoveAll(host.ApplicationStopping), host.ApplicationStopping);
-        return Task.CompletedTask;
+            removing = Task.Run(() => copies.SweepIfDue(host.ApplicationStopping), host.ApplicationStopping);
     }
 
     public Task<string?> Problem() => Task.FromResult(reader.Problem);
@@ -60,8 +62,8 @@ internal sealed class MailboxPoll(IGrainFactory grains, IOptions<MailSettings> s
 
 /// <summary>Handles each email in the mailbox, and only then moves it out. After a crash it is handled again, to no effect.</summary>
 internal sealed class MailboxReader(
-    MailDispatcher dispatcher, IncomingLog log, IOptions<MailSettings> settings, TimeProvider clock, ILogger<MailboxReader> logger)
-    : IDisposable
+    MailDispatcher dispatcher, IncomingLog log, IHubDatabase database, IOptions<MailSettings> settings, TimeProvider clock,
+    ILogger<MailboxReader> logger) : IDisposable
 {
     /// <summary>Long enough for a member's rate limit to allow more posts.</summary>
     private static readonly TimeSpan Postponed = TimeSpan.FromSeconds(30);
@@ -114,7 +116,7 @@ internal sealed class MailboxReader(
             return;
         }
 
-        if (outcome is MailOutcome.Done { IsOwnBounce: true })
+        if (outcome is MailOutcome.Done { IsOwnBounce: true } && !await new LegalHold(database).IsOn())
             await open.DeleteForGood(waiting.UniqueId, cancel);
         else
             await open.Move(waiting.UniqueId, outcome is MailOutcome.Done ? Mailbox.Handled : Mailbox.SetAside, cancel);

@@ -18,8 +18,8 @@ public sealed class SentLog(IHubDatabase database, TimeProvider clock)
         var (body, now) = (JsonSerializer.Serialize(SentText.Of(mail.Passages), Kinds.Json), clock.GetUtcNow());
         var oldest = (now - IncomingLog.KeptFor).ToUnixTimeMilliseconds();
         await database.Write((connection, transaction) => connection.ExecuteAsync(
-            """
-            delete from sent_mail where at < @oldest;
+            $"""
+            delete from sent_mail where at < @oldest and {LegalHold.IsOffInSql};
             insert into sent_mail (reply_key, hash, at, body) values (@tag, @hash, @at, @body) on conflict (reply_key, hash) do nothing
             """, new { tag, hash = OutgoingMail.IdOf(body), at = now.ToUnixTimeMilliseconds(), body, oldest }, transaction));
     }
