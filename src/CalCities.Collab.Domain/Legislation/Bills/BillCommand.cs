@@ -34,7 +34,12 @@ public abstract record BillCommand : ICommand
 
     /// <summary>Staff say whether a version is a gut-and-amend, whatever the hub has found.</summary>
     [Kind("bills.rule-on-rewrite")]
-    public sealed record RuleOnRewrite(string Version, bool IsRewrite, string Reason) : BillCommand;
+    public sealed record RuleOnRewrite(string Version, bool IsRewrite, string Reason) : BillCommand
+    {
+        /// <summary><see cref="Rewrites.RulingOn"/> as the sender saw it. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>Staff enter a measure that no extract tells of: a rulemaking, a budget item, a federal bill, a ballot measure.</summary>
     [Kind("bills.enter")]

@@ -25,10 +25,6 @@ public sealed record PrintOutline(string Sections, string Keywords)
 
     public static PrintOutline Of(BillText text)
     {
-        var sections = from section in CodeSections.Of(text)
-                       let number = Analyzer.Words(section.Part).LastOrDefault(word => char.IsAsciiDigit(word.Plain[0]))
-                       where section.Code.Length > 0 && number is not null
-                       select $"{section.Code} {number.Plain}";
         var room = MaxRead;
         var keywords = text.Digest.Concat(text.Sections.SelectMany(section => section.Paragraphs))
             .TakeWhile(paragraph => (room -= paragraph.Length) + paragraph.Length > 0)
@@ -36,9 +32,21 @@ public sealed record PrintOutline(string Sections, string Keywords)
             .Where(word => word is { IsSpelled: true, Plain.Length: >= MinKeywordLength })
             .CountBy(word => word.Stem, StringComparer.Ordinal).Where(count => !Common.Contains(count.Key))
             .OrderByDescending(count => count.Value).ThenBy(count => count.Key, StringComparer.Ordinal).Select(count => count.Key);
-        return new(
-            string.Join(';', sections.Distinct(StringComparer.Ordinal).Take(MaxSections)), string.Join(';', keywords.Take(MaxKeywords)));
+        return new(string.Join(';', AllSections(text).Take(MaxSections)), string.Join(';', keywords.Take(MaxKeywords)));
     }
+
+    /// <summary>Every section of the codes that a text changes, each once.</summary>
+    public static IEnumerable<string> AllSections(BillText text)
+    {
+        var sections = from section in CodeSections.Of(text)
+                       let number = Analyzer.Words(section.Part).LastOrDefault(word => char.IsAsciiDigit(word.Plain[0]))
+                       where section.Code.Length > 0 && number is not null
+                       select $"{section.Code} {number.Plain}";
+        return sections.Distinct(StringComparer.Ordinal);
+    }
+
+    /// <summary>False if the list may be cut short, so that only the text has all its sections.</summary>
+    public bool HasAllSections() => Split(Sections).Length < MaxSections;
 
     public static string[] Split(string? list) => (list ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries);
 }
@@ -70,6 +78,10 @@ public static class Rewrites
     public static string Last(IReadOnlyList<BillPrint> prints) =>
         prints.Zip(prints.Skip(1)).FirstOrDefault(pair => Since(pair.Second, [pair.First])).First?.Id ?? "";
 
+    /// <summary>Staff's ruling on a version in words; empty if there is none.</summary>
+    public static string RulingOn(BillView bill, string version) =>
+        bill.Rulings.GetValueOrDefault(version) is { } ruled ? InWords(ruled.IsRewrite, ruled.Reason) : "";
+
     /// <summary>Staff overrule the hub. The version is told again, so that its news, positions and alerts follow.</summary>
     internal static Decision<BillEvent> Rule(BillView bill, BillCommand.RuleOnRewrite command, DecisionContext context)
     {
@@ -82,6 +94,8 @@ public static class Rewrites
             return BillRefusals.RulingReason;
         if (bill.Rulings.GetValueOrDefault(version.Id) is { } earlier && (earlier.IsRewrite, earlier.Reason) == (command.IsRewrite, reason))
             return Decision<BillEvent>.Accept();
+        if (Edits.WouldOverwrite(command.Replaces, RulingOn(bill, version.Id), InWords(command.IsRewrite, reason)))
+            return Edits.SavedMeanwhile;
         var ruled = new BillEvent.RewriteRuled(version.Id, command.IsRewrite, reason, Byline.Of(by.Profile, Groups.GroupId.Board));
         return Decision<BillEvent>.Accept([ruled, .. Retold(version, command.IsRewrite)]);
     }
@@ -92,6 +106,9 @@ public static class Rewrites
         var rewrite = new BillEvent.Printed(version) { IsReplacement = true };
         return isRewrite ? [rewrite] : [new BillEvent.NewsRetracted(rewrite.News), new BillEvent.Printed(version)];
     }
+
+    private static string InWords(bool isRewrite, string reason) =>
+        $"{(isRewrite ? "A gut-and-amend" : "An ordinary amendment")}: {reason}";
 
     /// <summary>Subject, code sections and text each have a vote where both prints show them. It takes a majority.</summary>
     private static bool AreDifferentBills(BillPrint before, BillPrint now)

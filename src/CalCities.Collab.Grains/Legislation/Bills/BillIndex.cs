@@ -1,12 +1,14 @@
 using System.Globalization;
 using System.Text.Json;
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace CalCities.Collab.Bills;
 
 /// <summary>The list of bills. A row is made from the bill's view, so lists say what its page says. Its one topic is "bills/all".</summary>
-internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
+internal sealed class BillIndex(IEventStore store, IHubDatabase database, Kinds kinds) : IIndex
 {
     public const string IndexName = "bills", Key = "all";
 
@@ -25,8 +27,10 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
     /// <summary>An import tells each bill once, and some dozens at a time.</summary>
     private readonly ViewCache views = new(store, kinds, maxEvents: 2_000);
 
+    private readonly FileStore files = new(database, TimeProvider.System, NullLogger<FileStore>.Instance);
+
     public string Name => IndexName;
-    public int Version => 8;
+    public int Version => 9;
     public IReadOnlyList<string> Tables => ["bills", "bill_committees"];
 
     public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
@@ -42,7 +46,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
             }
 
             if (view.Number is not null)
-                batch.Run(Update, RowOf(view, stream.Last().Version));
+                batch.Run(Update, RowOf(view, stream.Last().Version, await ReadSections(view, cancel)));
             batch.Touch(Key);
         }
 
@@ -65,7 +69,19 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
         }
     }
 
-    private static object RowOf(BillView bill, long version)
+    /// <summary>The code sections of the latest text. An outline has only the first ones, and early releases stored none.</summary>
+    private async Task<string> ReadSections(BillView bill, CancellationToken cancel)
+    {
+        if (bill.Prints.FirstOrDefault(print => print.Text.Length > 0) is not { } latest)
+            return "";
+        if (latest.Outline is { } outline && outline.HasAllSections())
+            return outline.Sections;
+        if (await files.ReadBillText(latest.Text, cancel) is not { } text)
+            return latest.Outline?.Sections ?? "";
+        return string.Join(';', PrintOutline.AllSections(text));
+    }
+
+    private static object RowOf(BillView bill, long version, string sections)
     {
         var (number, progress, last, prints) = (bill.Number!, BillProgress.Of(bill), bill.History.LastOrDefault(), bill.Prints);
         var (status, place) = (progress.Status, bill.PlaceNow());
@@ -93,7 +109,7 @@ internal sealed class BillIndex(IEventStore store, Kinds kinds) : IIndex
             asOf = bill.AsOf.ToString("s", CultureInfo.InvariantCulture),
             rewrite = Rewrites.Last(prints),
             committees = string.Join(';', committees.OfType<string>().Distinct(StringComparer.Ordinal)),
-            sections = prints.FirstOrDefault(print => print.Outline is not null)?.Outline!.Sections ?? "",
+            sections,
             deadlines = BillDeadlines.Of(bill) is { } deadlines ? string.Join(';', deadlines.Ahead) : null,
             missed = bill.Missed is { } missed ? FormattableString.Invariant($"{missed.Date};{missed.Day:o}") : null,
         };

@@ -75,6 +75,17 @@ public sealed class RewritesTests
     }
 
     [Fact]
+    public void A_ruling_replaces_only_the_one_that_its_sender_saw()
+    {
+        var ruled = Gutted.When(new BillCommand.RuleOnRewrite(Amended, IsRewrite: false, "Same."), Staff).After;
+        var other = new BillCommand.RuleOnRewrite(Amended, IsRewrite: true, "Another bill.");
+
+        ruled.When(other with { Replaces = "" }, Staff).ThenRefused(Edits.SavedMeanwhile);
+        var replaced = ruled.When(other with { Replaces = "An ordinary amendment: Same." }, Staff).After;
+        Assert.Equal("A gut-and-amend: Another bill.", Rewrites.RulingOn(replaced.State, Amended));
+    }
+
+    [Fact]
     public void A_ruling_needs_staff_an_amendment_and_a_reason()
     {
         Gutted.When(new BillCommand.RuleOnRewrite(Amended, false, "Same."), By.Person("mayor")).ThenRefused(BillRefusals.OnlyStaffRule);

@@ -2,6 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Referrals;
@@ -124,6 +125,28 @@ public abstract class LegislativeYearContract : IAsyncLifetime
         var hits = referred.Count(bill => found.Why[area].ContainsKey(bill.Id));
         TestContext.Current.SendDiagnosticMessage($"Housing: {hits} of {referred.Count}, among {found.Why[area].Count} suggested");
         Assert.InRange(4 * hits, 3 * referred.Count, 4 * referred.Count);
+    }
+
+    /// <summary>Early releases stored a text without its outline.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_rule_finds_an_omnibus_bill_by_its_last_code_section(bool hasOutline)
+    {
+        var parts = Enumerable.Range(1, 60).Select(number => FormattableString.Invariant($"Section {number} of the Education Code"))
+            .Append("Section 65852.2 of the Government Code");
+        var text = new BillText("", "", [], [.. parts.Select(part => new BillSection("SEC. 1.", $"{part} is amended to read:", []))]);
+        var hash = await hub.Services.GetRequiredService<FileStore>().SaveBillText(text, Cancel);
+        var outline = hasOutline ? PrintOutline.Of(text) : null;
+        var words = new PrintWords(SomeBills.Observed.Versions!.Value[0].Id, hash, "") { Outline = outline };
+        BillCommand observe = new BillCommand.Observe(SomeBills.Observed with { Words = [words] });
+        await hub.Dispatcher.Execute(new Actor.Program("import"), Trees, new CommandId("omnibus"), observe, Cancel);
+        await hub.CaughtUp();
+
+        var area = new GroupId("hced");
+        var found = await Suggest(area, AreaRules.None with { Codes = [new("Government Code", 65000, 66499)] });
+
+        Assert.Equal(["Changes Government Code 65852.2"], found.Why[area].Values);
     }
 
     protected abstract Task<TestHub> Start();
