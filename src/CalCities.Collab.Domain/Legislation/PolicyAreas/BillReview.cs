@@ -52,7 +52,12 @@ public abstract record BillReviewCommand : ICommand
 
     /// <summary>Names the bills' lead lobbyist. With none, that of their area leads.</summary>
     [Kind("reviews.assign")]
-    public sealed record Assign(ImmutableArray<BillId> Bills, MemberId? Lead) : BillReviewCommand;
+    public sealed record Assign(ImmutableArray<BillId> Bills, MemberId? Lead) : BillReviewCommand
+    {
+        /// <summary>The id of each bill's own lead, or empty for none, as the sender saw it. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>Replaces staff's private note on a bill. Shown is the text that its writer started from.</summary>
     [Kind("reviews.note")]

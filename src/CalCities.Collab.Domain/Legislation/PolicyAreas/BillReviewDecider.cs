@@ -47,6 +47,8 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
             return PolicyAreaRefusals.NotOfSession;
         if (c.Lead is { } lead && !PolicyAreaRights.MayLead(lead, context))
             return PolicyAreaRefusals.LeadIsNotStaff;
+        if (c.Bills.Any(bill => Edits.WouldOverwrite(c.Replaces, state.AssignedTo(bill)?.Value ?? "", c.Lead?.Value ?? "")))
+            return PolicyAreaRefusals.AssignedMeanwhile;
         return Decision<BillReviewEvent>.Accept(
             [.. from bill in c.Bills.Distinct() where state.AssignedTo(bill) != c.Lead select new BillReviewEvent.Assigned(bill, c.Lead)]);
     }

@@ -39,6 +39,8 @@ public static class PolicyAreaRefusals
         FormattableString.Invariant($"Shorten the note to {BillReviewDecider.MaxNoteLength:N0} characters."));
     public static readonly Refusal NotedMeanwhile = new("NotedMeanwhile",
         "A colleague just changed this note. Read theirs, add what you want to keep of it, and save again.");
+    public static readonly Refusal AssignedMeanwhile = new("AssignedMeanwhile",
+        "A colleague just changed the lead lobbyist, so nothing was saved. Check who it is. To replace them, assign the bill again.");
     public static readonly Refusal NotOfSession = new("NotOfSession", "Choose bills of this session that the hub has.");
     public static readonly Refusal ReviewedMeanwhile = new("ReviewedMeanwhile",
         "A colleague just reviewed one of these bills, so nothing was changed. Look at the list again.");

@@ -161,7 +161,7 @@ public sealed partial class ReviewPage
         var (to, before) = (new BillReviewId(Years!), bills.GroupBy(Marks!.AssignedTo).ToList());
         var refusal = await Try(to, new BillReviewCommand.Assign(bills, lead));
         foreach (var ofOne in before.Where(ofOne => refusal is null && ofOne.Key != lead))
-            undo.Add(() => Try(to, new BillReviewCommand.Assign([.. ofOne], ofOne.Key)));
+            undo.Add(() => Try(to, new BillReviewCommand.Assign([.. ofOne], ofOne.Key) { Replaces = lead.Value }));
         return refusal;
     }
 

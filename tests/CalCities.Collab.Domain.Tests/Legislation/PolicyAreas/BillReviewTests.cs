@@ -41,6 +41,18 @@ public sealed class BillReviewTests
     }
 
     [Fact]
+    public void A_lead_lobbyist_follows_the_bill_and_is_not_replaced_unseen()
+    {
+        var assigned = Review.When(new BillReviewCommand.Assign([Homes], Lobbyist), Staff).After;
+        var clear = new BillReviewCommand.Assign([Homes], null);
+
+        var follow = Assert.Single(assigned.Log.SelectMany(recorded => FollowWhenLeading.When(recorded)));
+        Assert.Equal((Lobbyist.Value, Homes), (follow.To.Key, ((Following.FollowingCommand.FollowBills)follow.Command).Bills.Single()));
+        assigned.When(clear with { Replaces = "" }, Staff).ThenRefused(PolicyAreaRefusals.AssignedMeanwhile);
+        assigned.When(clear with { Replaces = Lobbyist.Value }, Staff).ThenRecorded(new BillReviewEvent.Assigned(Homes, null));
+    }
+
+    [Fact]
     public void A_note_is_staff_s_alone_and_never_overwrites_a_colleague_s()
     {
         var noted = Review.When(new BillReviewCommand.Note(Homes, " Author is open to it. ", ""), Staff)
