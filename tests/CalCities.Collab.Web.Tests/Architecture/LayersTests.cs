@@ -162,6 +162,7 @@ public sealed class LayersTests
                                                                       || type == typeof(ElectedOfficer) || type == typeof(MeetingElections)
                                                                       || type == typeof(Meetings.OfficeWinner)
                                                                       || type == typeof(Legislators.Legislature)
+                                                                      || type == typeof(Committee) || type.Name is "StandingCommittees"
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>

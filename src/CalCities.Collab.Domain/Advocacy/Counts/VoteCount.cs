@@ -37,7 +37,8 @@ public sealed record CountRow(string Name, Legislator? Person, CommitteeRole Rol
 }
 
 /// <summary>A bill's count in one committee or floor. After the vote, leans are those of its day.</summary>
-public sealed record VoteCount(Venue Venue, VotesNeeded Needs, ImmutableArray<CountRow> Rows, RollCall? Result)
+/// <param name="Needs">Null for a committee whose size isn't confirmed.</param>
+public sealed record VoteCount(Venue Venue, VotesNeeded? Needs, ImmutableArray<CountRow> Rows, RollCall? Result)
 {
     public int LikelyAyes => Rows.Count(row => row.Lean is Lean.Yes or Lean.LeaningYes);
 
@@ -50,7 +51,7 @@ public sealed record VoteCount(Venue Venue, VotesNeeded Needs, ImmutableArray<Co
     public string? OtherSession { get; init; }
 
     /// <summary>Whether the members, and with them a committee's threshold, may be wrong.</summary>
-    public bool IsRosterInDoubt => Result is null && (OtherSession is not null || Rows.Any(row => row.Person is null));
+    public bool IsRosterInDoubt => Result is null && (Needs is null || OtherSession is not null || Rows.Any(row => row.Person is null));
 
     /// <param name="again">Count for another vote, though the hub knows of no reconsideration.</param>
     public static VoteCount Of(BillView bill, Venue venue, Legislature legislature, CountView leans, bool again = false)
@@ -77,10 +78,11 @@ public sealed record VoteCount(Venue Venue, VotesNeeded Needs, ImmutableArray<Co
                 .. (roster?.Departed ?? []).Select(one => Row(one.Name, null, null) with { HasLeft = true }),
             ];
         var print = bill.Versions.FirstOrDefault(version => !(version.Date > result?.Date));
+        var isSizeKnown = venue.IsFloor || roll?.Votes is not null || roster?.IsConfirmedFor(bill.Number!.Years) is true;
         var needs = venue.IsFloor
             ? VotesNeeded.OnFloor(venue.Chamber, print?.VoteRequired, print?.Urgency == true || bill.Number!.Measure is "ACA" or "SCA")
             : VotesNeeded.InCommittee(rows.Length);
-        return new(venue, needs, rows, result)
+        return new(venue, isSizeKnown ? needs : null, rows, result)
         {
             Earlier = result is null ? latest : null,
             IsReconsidered = isReconsidered,

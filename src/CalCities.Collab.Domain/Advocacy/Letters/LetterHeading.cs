@@ -48,7 +48,10 @@ public sealed record LetterHeading(string Letterhead, string From, string To, st
     {
         if (District.ChamberOf(to.Code) is not { } house || !to.Name.StartsWith($"{house} ", StringComparison.Ordinal))
             return null;
-        var members = legislature.Committee(house, to.Name[$"{house} ".Length..])?.Members ?? [];
+        var roster = legislature.Committee(house, to.Name[$"{house} ".Length..]);
+        if (roster is null || (roster.Years is not null && !roster.IsConfirmedFor(legislature.LatestSession)))
+            return null;
+        var members = roster.Members;
         if (members.Where(member => member.Role == CommitteeRole.Chair).ToList() is not [{ Legislator: { } id }])
             return null;
         return legislature.Find(id) is { Latest.First.Length: > 0 } chair && legislature.IsSitting(chair) ? chair : null;

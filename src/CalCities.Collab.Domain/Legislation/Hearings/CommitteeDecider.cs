@@ -53,6 +53,8 @@ public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand
         var rule = new LetterRule(committee.Value, c.Day, c.Hour, c.Lists, page, year);
         if (rule == state.Letters)
             return Decision<CommitteeEvent>.Accept();
+        if (state.Letters is { } saved && Edits.WouldOverwrite(c.Replaces, saved.InWords(), rule.InWords()))
+            return Edits.SavedMeanwhile;
         return new CommitteeEvent.LetterRuleSet(rule, Byline.Of(by.Profile, GroupId.Board));
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Legislators;
@@ -40,13 +41,22 @@ public abstract record HearingCommand : ICommand
 
     /// <summary>Staff say when and where it is; what is left blank stays as the Legislature has it.</summary>
     [Kind("hearings.arrange")]
-    public sealed record Arrange(Arrangement Words) : HearingCommand;
+    public sealed record Arrange(Arrangement Words) : HearingCommand
+    {
+        /// <summary><see cref="Arrangement.InWords"/> as the sender saw it. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>Staff put a bill on the list, or say what became of one there.</summary>
     [Kind("hearings.list")]
     public sealed record List(SeenBill Bill) : HearingCommand
     {
         public override ImmutableArray<StreamId> Needs => [Bill.Bill.Stream];
+
+        /// <summary><see cref="HearingView.StaffEntryOn"/> as the sender saw it. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
     }
 
     /// <summary>What happens in the room.</summary>
@@ -76,7 +86,12 @@ public abstract record HearingCommand : ICommand
 
     /// <summary>Staff give the link to its video stream. An empty one removes it.</summary>
     [Kind("hearings.set-video")]
-    public sealed record SetVideo(string Address) : HearingCommand;
+    public sealed record SetVideo(string Address) : HearingCommand
+    {
+        /// <summary>The link as the sender saw it. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     [Kind("hearings.remove-reporter")]
     public sealed record RemoveReporter(MemberId Member) : HearingCommand;
@@ -95,4 +110,20 @@ public abstract record HearingCommand : ICommand
 }
 
 /// <summary>A bill of a hearing as one source has it. Item: its place in the file, where known; MovedTo: where it says so.</summary>
-public sealed record SeenBill(BillId Bill, int? Item, HearingStatus Says, DateOnly? MovedTo);
+public sealed record SeenBill(BillId Bill, int? Item, HearingStatus Says, DateOnly? MovedTo)
+{
+    /// <summary>"AB 831: postponed, item 4".</summary>
+    public string InWords()
+    {
+        var status = Says switch
+        {
+            HearingStatus.Set => "to be heard",
+            HearingStatus.Postponed => "postponed",
+            HearingStatus.Cancelled => "canceled",
+            HearingStatus.Moved when MovedTo is { } day => $"moved to {California.Date(day)}",
+            _ => "no longer scheduled",
+        };
+        var item = Item is null ? "" : FormattableString.Invariant($", item {Item}");
+        return $"{Bill.Number}: {status}{item}";
+    }
+}

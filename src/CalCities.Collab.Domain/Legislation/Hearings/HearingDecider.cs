@@ -56,11 +56,11 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
         var byline = Byline.Of(by.Profile, Groups.GroupId.Board);
         return command switch
         {
-            HearingCommand.Arrange c => HearingScheduleRules.Arrange(state, c.Words, hearing, byline),
-            HearingCommand.List c => HearingListRules.ListByStaff(state, c.Bill, hearing, byline, context),
+            HearingCommand.Arrange c => HearingScheduleRules.Arrange(state, c, hearing, byline),
+            HearingCommand.List c => HearingListRules.ListByStaff(state, c, hearing, byline, context),
             HearingCommand.Volunteer => ReporterRules.Add(state, by.Member, byline),
             HearingCommand.NameReporter c => ReporterRules.Name(state, c.Member, context),
-            HearingCommand.SetVideo c => HearingScheduleRules.SetVideo(state, c.Address, byline),
+            HearingCommand.SetVideo c => HearingScheduleRules.SetVideo(state, c, byline),
             HearingCommand.RemoveReporter c => ReporterRules.Remove(state, c.Member, byline),
             HearingCommand.Report c => new RoomReports(state, hearing, by, context).Report(c),
             HearingCommand.MarkVote c => new RoomReports(state, hearing, by, context).MarkVote(c),

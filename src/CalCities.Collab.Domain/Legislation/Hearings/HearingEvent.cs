@@ -91,7 +91,29 @@ public abstract record HearingEvent
 public sealed record Sitting(string Time, string Room, string Note);
 
 /// <summary>What staff know better than the Legislature's lists; blank: nothing. LettersDue: the committee's deadline, where its rule doesn't hold this time.</summary>
-public sealed record Arrangement(string Time, string Room, string Note, DateTimeOffset? LettersDue, bool IsCancelled);
+public sealed record Arrangement(string Time, string Room, string Note, DateTimeOffset? LettersDue, bool IsCancelled)
+{
+    public static Arrangement None { get; } = new("", "", "", null, IsCancelled: false);
+
+    /// <summary>A subcommittee has no code of its own, so its hearing stands under its parent, whose size doesn't apply.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSubcommittee { get; init; }
+
+    /// <summary>One line for each part that staff have given.</summary>
+    public string InWords()
+    {
+        string?[] lines =
+        [
+            Time.Length > 0 ? $"Time: {Time}" : null,
+            Room.Length > 0 ? $"Room: {Room}" : null,
+            Note.Length > 0 ? $"Note: {Note}" : null,
+            LettersDue is { } due ? $"Letter deadline: {California.DateAndTime(due)}" : null,
+            IsSubcommittee ? "A subcommittee holds it" : null,
+            IsCancelled ? "The whole hearing is canceled" : null,
+        ];
+        return string.Join('\n', lines.OfType<string>());
+    }
+}
 
 /// <summary>Who says that a bill is to be heard.</summary>
 public enum ListSource

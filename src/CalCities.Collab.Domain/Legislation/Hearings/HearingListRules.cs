@@ -5,15 +5,18 @@ namespace CalCities.Collab.Hearings;
 /// <summary>Which bills a hearing takes up. Each source has its own entry for a bill, and <see cref="BillHeard"/> weighs them.</summary>
 internal static class HearingListRules
 {
-    public static Decision<HearingEvent> ListByStaff(HearingView state, SeenBill bill, HearingId hearing, Byline by,
+    public static Decision<HearingEvent> ListByStaff(HearingView state, HearingCommand.List c, HearingId hearing, Byline by,
         DecisionContext context)
     {
+        var bill = c.Bill;
         if (context.GetFact<BillFact>(bill.Bill.Stream) is null)
             return HearingRefusals.NoSuchBill;
         if (!Enum.IsDefined(bill.Says) || bill.Item is < 1 or > HearingDecider.MaxBills)
             return HearingRefusals.BadWords;
         if (bill.Says == HearingStatus.Moved && (bill.MovedTo is null || bill.MovedTo <= hearing.Day))
             return HearingRefusals.DayMissing;
+        if (Edits.WouldOverwrite(c.Replaces, state.StaffEntryOn(bill.Bill), bill.InWords()))
+            return Edits.SavedMeanwhile;
         return List(state, ListSource.Staff, [bill], by);
     }
 

@@ -21,8 +21,9 @@ internal static class HearingScheduleRules
         return Decision<HearingEvent>.Accept([.. events, .. listed.Events]);
     }
 
-    public static Decision<HearingEvent> Arrange(HearingView state, Arrangement typed, HearingId hearing, Byline by)
+    public static Decision<HearingEvent> Arrange(HearingView state, HearingCommand.Arrange c, HearingId hearing, Byline by)
     {
+        var typed = c.Words;
         var clean = typed with { Time = PlainText.Line(typed.Time), Room = PlainText.Line(typed.Room), Note = PlainText.Line(typed.Note) };
         if (IsTooLong(clean) || AreLettersDueAfter(clean, hearing))
             return HearingRefusals.BadWords;
@@ -30,6 +31,8 @@ internal static class HearingScheduleRules
             return HearingRefusals.UnclearTime;
         if (clean == state.ByStaff)
             return Decision<HearingEvent>.Accept();
+        if (Edits.WouldOverwrite(c.Replaces, state.ByStaff?.InWords() ?? "", clean.InWords()))
+            return Edits.SavedMeanwhile;
         List<HearingEvent> events = [new HearingEvent.Arranged(clean, by)];
         if (ChangeOfTimeOrRoom(state, state with { ByStaff = clean }) is { } change)
             events.Add(change);
@@ -40,13 +43,15 @@ internal static class HearingScheduleRules
         return Decision<HearingEvent>.Accept([.. events]);
     }
 
-    public static Decision<HearingEvent> SetVideo(HearingView state, string typed, Byline by)
+    public static Decision<HearingEvent> SetVideo(HearingView state, HearingCommand.SetVideo c, Byline by)
     {
-        var address = PlainText.Line(typed);
+        var address = PlainText.Line(c.Address);
         if (state == HearingView.Nothing)
             return HearingRefusals.NoSuchHearing;
         if (address.Length > HearingDecider.MaxLinkLength || (address.Length > 0 && !CommitteeDecider.IsAddress(address)))
             return HearingRefusals.BadVideo;
+        if (Edits.WouldOverwrite(c.Replaces, state.Video, address))
+            return Edits.SavedMeanwhile;
         return address == state.Video ? Decision<HearingEvent>.Accept() : new HearingEvent.VideoSet(address, by);
     }
 

@@ -55,6 +55,10 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
 
     public BillHeard? Find(BillId bill) => Bills.FirstOrDefault(heard => heard.Bill == bill);
 
+    /// <summary>What staff last entered for a bill, in words; empty if they entered nothing.</summary>
+    public string StaffEntryOn(BillId bill) =>
+        Find(bill) is { ByStaff: { } status } heard ? new SeenBill(bill, heard.Item, status, heard.MovedTo).InWords() : "";
+
     public BillHeard BillOf(int entry) => Bills.First(bill => bill.Entries.Any(one => one.Entry == entry));
 
     /// <summary>The bills whose outcome an event of this hearing may have changed.</summary>

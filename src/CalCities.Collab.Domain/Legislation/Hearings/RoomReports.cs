@@ -11,7 +11,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     /// <summary>The largest committee, Assembly Budget, has about 30 members.</summary>
     private const int LargestCommittee = 40;
 
-    private readonly HearingMembers? members = HearingMembers.Of(hearing, state.Committee, LegislatureFact.In(context));
+    private readonly HearingMembers? members = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
     private readonly bool isStaff = HearingRights.MayManage(by.Profile);
     private readonly Byline byline = Byline.Of(by.Profile, GroupId.Board);
 

@@ -12,14 +12,27 @@ public sealed record CommitteeRoster(
 
     public int Seats => Members.Length + Departed.Length;
 
+    /// <summary>Its size is in doubt even in its own session: it has only lost members, or staff have yet to say it is whole.</summary>
+    public bool IsUnconfirmed { get; init; }
+
+    /// <summary>Only a list for which this is true may refuse a count or give a majority.</summary>
+    public bool IsConfirmedFor(string? years) => !IsUnconfirmed && Years is not null && Years == years;
+
+    /// <summary>Everyone whose seat counts.</summary>
+    public string InWords() => string.Join(", ", Members.Concat(Departed).Select(member => member.Name));
+
+    /// <summary>The name of the role that staff's correction gives a legislator; empty if there is none.</summary>
+    public string CorrectedRoleOf(LegislatorId legislator) =>
+        Corrections.FirstOrDefault(seat => seat.Legislator == legislator)?.Role.ToString() ?? "";
+
     internal static IEnumerable<CommitteeRoster> AllIn(Legislature legislature)
     {
         var view = legislature.View;
         var corrections = view.SeatCorrections.ToLookup(seat => seat.Key, StringComparer.Ordinal);
         var byName = view.Legislators.ToLookup(person => SearchText.Of(person.Name), StringComparer.Ordinal);
-        // A list that was entered by hand is as old as its oldest entry.
+        // A list that was entered by hand is as old as its oldest entry, and only staff can say when it is whole.
         var byHand = view.SeatCorrections.OrderBy(seat => seat.Years, StringComparer.Ordinal)
-            .Select(seat => new LegislativeCommittee(seat.Chamber, seat.Committee, []) { Years = seat.Years });
+            .Select(seat => new LegislativeCommittee(seat.Chamber, seat.Committee, []) { Years = seat.Years, IsUnconfirmed = true });
         return view.ImportedCommittees.Concat(byHand).DistinctBy(one => one.Key, StringComparer.Ordinal)
             .Select(listed => Of(listed, corrections[listed.Key], legislature, byName));
     }
@@ -39,7 +52,13 @@ public sealed record CommitteeRoster(
 
         var serving = members.Where(member => member.Role != CommitteeRole.NotAMember)
             .DistinctBy(member => member.Legislator?.Value ?? member.Name, StringComparer.Ordinal).ToLookup(Serves);
-        return new(listed.Chamber, listed.Name, listed.Years, [.. serving[true]], [.. serving[false]], inForce);
+        var key = listed.Key;
+        var check = legislature.View.Checks.FirstOrDefault(one => one.Committee == key);
+        var years = check is { IsConfirmed: true } ? check.Years : listed.Years;
+        return new(listed.Chamber, listed.Name, years, [.. serving[true]], [.. serving[false]], inForce)
+        {
+            IsUnconfirmed = check is null ? listed.IsUnconfirmed : !check.IsConfirmed,
+        };
 
         // An id is gone once staff have joined its person to another.
         CommitteeMember Linked(CommitteeMember member)

@@ -21,6 +21,18 @@ public static class LegislatorRefusals
     public static readonly Refusal BadCommittee = new("BadCommittee",
         $"Name the committee in 1 to {LegislatureDecider.MaxTextLength} characters, and choose a role.");
 
+    public static readonly Refusal NoMembers = new("NoMembers",
+        "The hub has no members of this committee. Import the Legislature’s extract, then import or enter the members.");
+
+    public static readonly Refusal MembersChanged = new("MembersChanged",
+        "The members changed after you opened this page. Check the list, then press again.");
+
+    public static readonly Refusal SeatChanged = new("SeatChanged",
+        "Someone else corrected this legislator’s seat after you opened this page. Check the list, then press again to replace that.");
+
+    public static readonly Refusal LinkedMeanwhile = new("LinkedMeanwhile",
+        "This name is already linked to another legislator. If that is wrong, undo it under “Linked by staff”, then link it again.");
+
     public static readonly Refusal BadDistricts = new("BadDistricts",
         "Enter at least one Assembly district, from 1 to 80, and one Senate district, from 1 to 40.");
 

@@ -8,7 +8,8 @@ public sealed class LegislatorRights : IRights
     public static readonly Right Observe = new("any", ActorKinds.Program, LegislatorRefusals.OnlyTheImport, "legislators.observe");
 
     public static readonly Right Edit = new("any", Editors, LegislatorRefusals.OnlyStaff, "legislators.import-details",
-        "legislators.correct-contact", "legislators.correct-seat", "legislators.link-name", "legislators.move-term");
+        "legislators.correct-contact", "legislators.correct-seat", "legislators.link-name", "legislators.move-term",
+        "legislators.check-committee");
 
     public static readonly Right SetDistricts =
         new("one's own city", Editors | ActorKinds.CityClerk, LegislatorRefusals.OnlyItsClerk, "legislators.set-districts");

@@ -12,6 +12,7 @@ public sealed class Legislature
     private readonly Dictionary<string, string> keys = new(StringComparer.Ordinal);
     private readonly Dictionary<CityId, CityDistricts> districts;
     private readonly ILookup<District, CityId> cities;
+    private readonly Lazy<ILookup<string?, CommitteeRoster>> byCode;
 
     internal Legislature(LegislatureView view)
     {
@@ -35,6 +36,9 @@ public sealed class Legislature
         cities = districts.Values.SelectMany(city => city.All(), (city, district) => (city.City, District: district))
             .ToLookup(pair => pair.District, pair => pair.City);
         Committees = [.. CommitteeRoster.AllIn(this).OrderBy(one => one.Chamber).ThenBy(one => one.Name, SearchText.Alphabetical)];
+        Imported = view.ImportedCommittees.DistinctBy(one => one.Key, StringComparer.Ordinal)
+            .ToDictionary(one => one.Key, StringComparer.Ordinal);
+        byCode = new(() => Committees.ToLookup(CodeOf, StringComparer.Ordinal));
     }
 
     public LegislatureView View { get; }
@@ -43,6 +47,12 @@ public sealed class Legislature
     public ImmutableArray<string> Sessions { get; }
 
     public ImmutableArray<CommitteeRoster> Committees { get; }
+
+    /// <summary>Those that hear bills. Open States also lists dozens of select committees.</summary>
+    public IEnumerable<CommitteeRoster> StandingCommittees => byCode.Value.Where(code => code.Key is not null).SelectMany(code => code);
+
+    /// <summary>The lists as they were imported, by their keys.</summary>
+    internal IReadOnlyDictionary<string, LegislativeCommittee> Imported { get; }
 
     /// <summary>Null before the first extract.</summary>
     public string? LatestSession => Sessions.FirstOrDefault();
@@ -86,6 +96,9 @@ public sealed class Legislature
         return Committees.FirstOrDefault(committee => committee.Key == key);
     }
 
+    /// <summary>A standing committee by the Legislature's code, such as "CS82".</summary>
+    public CommitteeRoster? CommitteeWithCode(string code) => byCode.Value[code].FirstOrDefault();
+
     /// <summary>A house's sitting members, in the form of a committee.</summary>
     public CommitteeRoster Floor(Chamber chamber)
     {
@@ -98,4 +111,7 @@ public sealed class Legislature
         from member in committee.Members
         where member.Legislator == person.Id
         select (committee, member.Role);
+
+    private static string? CodeOf(CommitteeRoster committee) =>
+        Bills.StandingCommittees.Named(committee.Chamber.ToString(), committee.Name)?.Code;
 }

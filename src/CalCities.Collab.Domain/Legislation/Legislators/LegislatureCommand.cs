@@ -21,14 +21,28 @@ public abstract record LegislatureCommand : ICommand
         /// <summary>Replaces the list of those who wait for their legislator. Null leaves it as it is.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<UnmatchedLegislator>? Unmatched { get; init; }
+
+        /// <summary>The houses whose lists staff say are the new session's, where <see cref="CommitteeDating.MustAsk"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Chamber>? CurrentHouses { get; init; }
     }
+
+    /// <summary>Says that a committee's list has all its seats in the latest session, or that it may not.</summary>
+    /// <param name="Shown">The list's <see cref="CommitteeRoster.InWords"/> as the sender saw it.</param>
+    [Kind("legislators.check-committee")]
+    public sealed record CheckCommittee(Chamber Chamber, string Committee, bool IsConfirmed, string Shown) : LegislatureCommand;
 
     /// <summary>Replaces all of staff's corrections for this legislator. An empty field takes the imported value.</summary>
     [Kind("legislators.correct-contact")]
     public sealed record CorrectContact(LegislatorId Legislator, Contact Corrections) : LegislatureCommand;
 
     [Kind("legislators.correct-seat")]
-    public sealed record CorrectSeat(SeatCorrection Seat, bool IsRemoved) : LegislatureCommand;
+    public sealed record CorrectSeat(SeatCorrection Seat, bool IsRemoved) : LegislatureCommand
+    {
+        /// <summary>The role in the seat's correction that the sender saw, or empty for none. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     [Kind("legislators.link-name")]
     public sealed record LinkName(NameLink Link, bool IsRemoved) : LegislatureCommand;

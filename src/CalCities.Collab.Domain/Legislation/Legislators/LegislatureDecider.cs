@@ -27,7 +27,8 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
         return command switch
         {
             LegislatureCommand.Observe c => Observe(state, c),
-            LegislatureCommand.ImportDetails c => ImportDetails(state, c),
+            LegislatureCommand.ImportDetails c => ImportDetails(state, c, California.Day(context.Time)),
+            LegislatureCommand.CheckCommittee c => CheckCommittee(state, c),
             LegislatureCommand.CorrectContact c => CorrectContact(state, c),
             LegislatureCommand.CorrectSeat c => CorrectSeat(state, c),
             LegislatureCommand.LinkName c => LinkName(state, c),
@@ -59,7 +60,7 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
         return Decision<LegislatureEvent>.Accept(Succession.Changes(state, c.Seats));
     }
 
-    private static Decision<LegislatureEvent> ImportDetails(LegislatureView state, LegislatureCommand.ImportDetails c)
+    private static Decision<LegislatureEvent> ImportDetails(LegislatureView state, LegislatureCommand.ImportDetails c, DateOnly today)
     {
         var known = state.Lookup();
         if (!AreRows(c.Contacts) || !AreRows(c.Committees) || !c.Committees.All(IsCommittee))
@@ -84,11 +85,25 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
         var unmatched = c.Unmatched?.Select(one => one with { Contact = one.Contact.Cleaned() }).ToImmutableArray() ?? state.Unmatched;
         if (!unmatched.SequenceEqual(state.Unmatched))
             events.Add(new LegislatureEvent.UnmatchedListed(unmatched));
-        var all = c.Committees.Select(one => one with { Years = known.LatestSession })
-            .Concat(c.HasAllCommittees ? [] : state.ImportedCommittees);
+        var dating = new CommitteeDating(state, known.LatestSession, today);
+        var all = c.Committees.Select(one => dating.Date(one, c.CurrentHouses ?? []))
+            .Concat(c.HasAllCommittees ? [] : state.ImportedCommittees)
+            .DistinctBy(one => one.Key, StringComparer.Ordinal);
         if (!c.Committees.IsEmpty)
-            events.Add(new LegislatureEvent.CommitteesImported([.. all.DistinctBy(one => one.Key, StringComparer.Ordinal).Take(MaxRows)]));
+            events.Add(new LegislatureEvent.CommitteesImported([.. all.Take(MaxRows)]) { IsDated = true });
         return Decision<LegislatureEvent>.Accept(events.ToImmutable());
+    }
+
+    private static Decision<LegislatureEvent> CheckCommittee(LegislatureView state, LegislatureCommand.CheckCommittee c)
+    {
+        var known = state.Lookup();
+        if (known.LatestSession is not { } years || known.Committee(c.Chamber, c.Committee) is not { Members.IsEmpty: false } roster)
+            return LegislatorRefusals.NoMembers;
+        if (roster.IsConfirmedFor(years) == c.IsConfirmed)
+            return Unchanged;
+        if (c.Shown != roster.InWords())
+            return LegislatorRefusals.MembersChanged;
+        return new LegislatureEvent.CommitteeChecked(new(roster.Key, years, c.IsConfirmed));
     }
 
     private static Decision<LegislatureEvent> CorrectContact(LegislatureView state, LegislatureCommand.CorrectContact c)
@@ -107,6 +122,9 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
     {
         var seat = c.Seat with { Committee = PlainText.Line(c.Seat.Committee), Years = null };
         var same = state.SeatCorrections.FirstOrDefault(other => other with { Years = null } == seat);
+        var saved = state.Lookup().Committee(seat.Chamber, seat.Committee)?.CorrectedRoleOf(seat.Legislator) ?? "";
+        if (Edits.WouldOverwrite(c.Replaces, saved, c.IsRemoved ? "" : seat.Role.ToString()))
+            return LegislatorRefusals.SeatChanged;
         if (c.IsRemoved)
             return same is not null ? new LegislatureEvent.SeatCorrected(seat, IsRemoved: true) : Unchanged;
         if (state.Lookup().Find(seat.Legislator) is not { } person)
@@ -129,7 +147,12 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
             return LegislatorRefusals.OtherHouse;
         if (!PlainText.Fits(c.Link.Name, MaxTextLength))
             return LegislatorRefusals.TooLong;
-        return state.Links.Contains(c.Link) ? Unchanged : new LegislatureEvent.NameLinked(c.Link, IsRemoved: false);
+        if (state.Links.Contains(c.Link))
+            return Unchanged;
+        // A link to someone whom staff have since joined to another legislator links nobody.
+        if (state.Links.Any(link => c.Link.Replaces(link) && state.Lookup().Find(link.Legislator) is not null))
+            return LegislatorRefusals.LinkedMeanwhile;
+        return new LegislatureEvent.NameLinked(c.Link, IsRemoved: false);
     }
 
     private static Decision<LegislatureEvent> MoveTerm(LegislatureView state, LegislatureCommand.MoveTerm c)

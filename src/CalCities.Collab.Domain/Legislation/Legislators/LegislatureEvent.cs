@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace CalCities.Collab.Legislators;
 
 /// <summary>Everything that can have happened to the list of legislators. Kinds are added, never changed.</summary>
@@ -17,7 +19,15 @@ public abstract record LegislatureEvent
 
     /// <summary>All committees, as they stand after an import.</summary>
     [Kind("legislators.committees-imported.v1")]
-    public sealed record CommitteesImported(ImmutableArray<LegislativeCommittee> Committees) : LegislatureEvent;
+    public sealed record CommitteesImported(ImmutableArray<LegislativeCommittee> Committees) : LegislatureEvent
+    {
+        /// <summary>Their sessions are by <see cref="CommitteeDating"/>. Older events gave each the latest session.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsDated { get; init; }
+    }
+
+    [Kind("legislators.committee-checked.v1")]
+    public sealed record CommitteeChecked(CommitteeCheck Check) : LegislatureEvent;
 
     /// <summary>All who wait for their legislator, as they stand after an import.</summary>
     [Kind("legislators.unmatched-listed.v1")]

@@ -15,6 +15,9 @@ public sealed record LegislatureView(
     /// <summary>Each gets their offices and committee seats when an extract brings them.</summary>
     public ImmutableArray<UnmatchedLegislator> Unmatched { get; init; } = [];
 
+    /// <summary>At most one for each committee.</summary>
+    public ImmutableArray<CommitteeCheck> Checks { get; init; } = [];
+
     /// <summary>The same, arranged for looking things up.</summary>
     public Legislature Lookup() => Lookups.Get(this, view => new(view));
 
@@ -26,10 +29,10 @@ public sealed record LegislatureView(
         LegislatureEvent.TermMoved e => view.Move(e),
         LegislatureEvent.ContactsImported e => e.Contacts.Aggregate(view, (before, one) =>
             before.With(one.Legislator, person => person with { OpenStatesId = one.OpenStatesId, Imported = one.Contact })),
-        LegislatureEvent.CommitteesImported e => view with
+        LegislatureEvent.CommitteesImported e => view.Import(e, recorded.Time),
+        LegislatureEvent.CommitteeChecked e => view with
         {
-            ImportedCommittees = [.. e.Committees.Select(one => one with { Years = one.Years ?? view.Lookup().LatestSession })],
-            CommitteesImportedAt = recorded.Time,
+            Checks = Put(view.Checks, e.Check, isRemoved: false, other => other.Committee == e.Check.Committee),
         },
         LegislatureEvent.UnmatchedListed e => view with { Unmatched = e.People },
         LegislatureEvent.ContactCorrected e => view.With(e.Legislator, person => person with { Corrections = e.Corrections }),
@@ -43,6 +46,8 @@ public sealed record LegislatureView(
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
+    internal LegislativeCommittee? ImportedCommittee(string key) => Lookup().Imported.GetValueOrDefault(key);
+
     internal LegislatureView Seat(LegislatorId id, Term term)
     {
         if (!Legislators.Any(person => person.Id == id))
@@ -52,6 +57,24 @@ public sealed record LegislatureView(
             Terms = [.. person.Terms.RemoveAll(term.IsSeatOf).Add(term).OrderBy(one => one.Years, StringComparer.Ordinal)
                 .ThenBy(one => one.IsSitting)],
         });
+    }
+
+    /// <summary>Staff's word on a list ends when the import changes its members.</summary>
+    private LegislatureView Import(LegislatureEvent.CommitteesImported e, DateTimeOffset time)
+    {
+        var dating = new CommitteeDating(this, Lookup().LatestSession, California.Day(time));
+        var committees = e.IsDated ? e.Committees : [.. e.Committees.Select(dating.Review)];
+        var changed = committees.Where(IsChanged).Select(one => one.Key).ToHashSet(StringComparer.Ordinal);
+        var removed = Lookup().Imported.Keys.Except(committees.Select(one => one.Key), StringComparer.Ordinal);
+        changed.UnionWith(removed);
+        return this with
+        {
+            ImportedCommittees = committees,
+            CommitteesImportedAt = time,
+            Checks = Checks.RemoveAll(check => changed.Contains(check.Committee)),
+        };
+
+        bool IsChanged(LegislativeCommittee one) => ImportedCommittee(one.Key) is not { } before || !one.HasMembersOf(before);
     }
 
     /// <summary>Gives a legislator who has just been seated what Open States listed for them before.</summary>

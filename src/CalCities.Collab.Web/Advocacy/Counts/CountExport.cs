@@ -59,8 +59,9 @@ internal static class CountExport
     /// <summary>The headings come first, so that the rows sort. The last line says what was counted.</summary>
     private static List<string?[]> Table(BillView bill, VoteCount count, string? closed)
     {
-        var tally = FormattableString.Invariant($"{Plural.Of(count.LikelyAyes, "likely aye")}; {count.Needs.Ayes} needed");
-        var summary = $"For league staff only. {bill.Number}, {count.Venue.InWords}: {tally}, {count.Needs.Rule}. {closed}".TrimEnd();
+        var needed = count.Needs is { } needs ? FormattableString.Invariant($"{needs.Ayes} needed, ") : "";
+        var tally = $"{Plural.Of(count.LikelyAyes, "likely aye")}; {needed}{CountWords.RuleOf(count)}";
+        var summary = $"For league staff only. {bill.Number}, {count.Venue.InWords}: {tally}. {closed}".TrimEnd();
         return [Headings, .. count.Rows.Select(row => Cells(bill, row)), Line(""), Line($"{summary} {CountWords.Doubts(count)}".TrimEnd())];
     }
 

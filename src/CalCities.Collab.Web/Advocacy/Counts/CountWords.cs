@@ -52,6 +52,8 @@ internal static class CountWords
     /// <summary>Why a row has no legislator.</summary>
     public static string Missing(CountRow row) => row.HasLeft ? "Has left. The seat still counts." : "Not linked to a legislator";
 
+    public static string RuleOf(VoteCount count) => count.Needs?.Rule ?? "its size isn’t confirmed, so the ayes needed aren’t known";
+
     /// <summary>Why the list of members can't be trusted, in sentences. Empty if it can.</summary>
     public static string Doubts(VoteCount count)
     {
@@ -64,7 +66,9 @@ internal static class CountWords
             count.OtherSession is { } years ? $"It is from the {LegislatorWords.Session(years)} session." : null,
             left > 0 ? $"{Plural.Of(left, "member has", "members have")} left." : null,
             unlinked > 0 ? $"{Plural.Of(unlinked, "name fits", "names fit")} no legislator." : null,
-            count.Venue.IsFloor ? null : FormattableString.Invariant($"The votes needed assume {count.Rows.Length} seats."),
+            count.Venue.IsFloor || count.Needs is null
+                ? null
+                : FormattableString.Invariant($"The votes needed assume {count.Rows.Length} seats."),
         ];
         return string.Join(' ', sentences.OfType<string>());
     }

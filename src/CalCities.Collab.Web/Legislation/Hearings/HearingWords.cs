@@ -84,18 +84,6 @@ internal static class HearingWords
     /// <summary>The page that says how this hearing's committee takes letters.</summary>
     public static string RuleOf(HearingId hearing) => $"/hearings/letters/{hearing.Committee}";
 
-    /// <summary>Which positions a committee's analysis names.</summary>
-    public static string Of(ListedWords lists) => lists switch
-    {
-        ListedWords.Unsaid => "Its page does not say",
-        ListedWords.PlainAlone => "Only support and oppose",
-        ListedWords.OppositionToo => "Support and oppose; “Oppose unless amended” as opposition",
-        ListedWords.Conditions => "Support, oppose and conditional positions",
-        ListedWords.ConcernsToo => "Support, oppose, conditional positions and concerns",
-        ListedWords.NoConditionalSupport => "Support and oppose; not “Support if amended” or concerns",
-        _ => "Nobody’s position",
-    };
-
     /// <summary>What the committee's analysis will make of this position, where it isn't what one would expect; null where it is.</summary>
     public static string? Warning(LetterRule rule, bool isChecked, Position position) => rule.ListedAs(position) switch
     {

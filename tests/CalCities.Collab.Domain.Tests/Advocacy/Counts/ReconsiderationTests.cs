@@ -38,7 +38,7 @@ public sealed class ReconsiderationTests
     {
         var count = CountAfter("1 fail", again: true);
 
-        Assert.Equal((null, false, 2), (count.Result, count.IsReconsidered, count.Needs.Ayes));
+        Assert.Equal((null, false, 2), (count.Result, count.IsReconsidered, count.Needs!.Ayes));
         Assert.Equal([("Uno Primero", null, Ballot.Aye), ("Dos Segundo", (Ballot?)null, Ballot.No)],
             count.Rows.Select(row => (row.Name, row.Voted, row.Earlier.Single().Ballot)));
     }

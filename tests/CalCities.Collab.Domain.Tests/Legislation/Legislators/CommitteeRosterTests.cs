@@ -32,15 +32,17 @@ public sealed class CommitteeRosterTests
     }
 
     [Fact]
-    public void A_list_and_its_corrections_are_of_their_session_until_that_committee_is_imported_again()
+    public void A_list_and_its_corrections_are_of_their_session_until_an_import_brings_a_new_member()
     {
         LegislatureCommand[] before = [Import, Seat(Segundo, CommitteeRole.Member), NextSession];
         var other = Import with { Committees = [Rules with { Name = "Water" }] };
+        var named = Import with { Committees = [Rules with { Members = [Rules.Members[0], new(null, "Otro Sexto", default)] }] };
 
         Assert.Equal("20252026, 3 seats: Uno Primero, Chuy Quinto?, Dos Segundo; left: ", Shown([.. before, other]));
-        Assert.Equal("20272028, 2 seats: Uno Primero, Chuy Quinto?; left: ", Shown([.. before, Import]));
-        Assert.Equal("20272028, 3 seats: Uno Primero, Chuy Quinto?, Dos Segundo; left: ",
-            Shown([.. before, Import, Seat(Segundo, CommitteeRole.Member)]));
+        Assert.Equal("20252026, 3 seats: Uno Primero, Chuy Quinto?, Dos Segundo; left: ", Shown([.. before, Import]));
+        Assert.Equal("20272028, 2 seats: Uno Primero, Otro Sexto?; left: ", Shown([.. before, named]));
+        Assert.Equal("20272028, 3 seats: Uno Primero, Otro Sexto?, Dos Segundo; left: ",
+            Shown([.. before, named, Seat(Segundo, CommitteeRole.Member)]));
     }
 
     [Fact]

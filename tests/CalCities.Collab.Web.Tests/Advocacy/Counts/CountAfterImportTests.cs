@@ -49,7 +49,7 @@ public sealed class CountAfterImportTests
         async Task<string[]> ImportPeople()
         {
             var preview = await staff.Press(await staff.Read("/admin/legislators"), "Upload and preview", ("file", openStates));
-            return (await staff.Press(preview, "Import")).Says("[aria-labelledby=unmatched] li");
+            return (await staff.Press(preview, "Import", ("assembly", "yes"), ("senate", "yes"))).Says("[aria-labelledby=unmatched] li");
         }
 
         async Task<string[]> Says(string address, string selector) => (await staff.Read(address)).Says(selector);

@@ -68,12 +68,12 @@ public sealed class BillPageWarningsTests(OneHub shared) : PagesOnAHub(shared), 
     }
 
     [Theory]
-    [InlineData("1:30", "Saved. Lists and calendars show 1:30 p.m.")]
-    [InlineData("Upon adjournment", "Saved. With no start time, calendars show it as an all-day event.")]
-    public async Task Staff_read_how_a_hearings_time_was_understood(string typed, string answer)
+    [InlineData("CX15", "1:30", "Saved. Lists and calendars show 1:30 p.m.")]
+    [InlineData("CX10", "Upon adjournment", "Saved. With no start time, calendars show it as an all-day event.")]
+    public async Task Staff_read_how_a_hearings_time_was_understood(string committee, string typed, string answer)
     {
         await SignIn(staff);
-        var hearing = HearingId.Of("CX15", Today.AddDays(7));
+        var hearing = HearingId.Of(committee, Today.AddDays(7));
         var page = Render<EditHearing>(p => p.Add(c => c.Hearing, hearing).Add(c => c.View, HearingView.Nothing));
 
         await page.InvokeAsync(() => page.Find("#keep-time").Change(typed));

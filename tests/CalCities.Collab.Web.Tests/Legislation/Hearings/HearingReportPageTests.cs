@@ -179,6 +179,9 @@ public sealed class HearingReportPageTests(OneHub shared) : PagesOnAHub(shared),
         await Arrange("2 p.m.", "Room 1");
         await Reads("2 p.m.", "Room 126 ", isCancelled: true);
 
+        await page.InvokeAsync(() => page.Find("form[aria-label='Time, room and deadline']").Submit());
+        await Shows(page, ".keep .saved-version", "Saved now: Time: 2 p.m. Room: Room 1");
+
         // Saved, it is a colleague's to change as everything else.
         await page.InvokeAsync(() => page.Find("form[aria-label='Time, room and deadline']").Submit());
         await Shows(page, ".keep [role=status]", "Saved.");
@@ -191,6 +194,30 @@ public sealed class HearingReportPageTests(OneHub shared) : PagesOnAHub(shared),
             (time, room, isCancelled),
             (page.Find("#keep-time").GetAttribute("value"), page.Find("#keep-room").GetAttribute("value"),
                 page.Find(".keep [type=checkbox]").HasAttribute("checked"))), Patience);
+    }
+
+    [Fact]
+    public async Task Staff_are_asked_before_they_replace_a_colleagues_link_or_entry_for_a_bill()
+    {
+        await SignIn(staff);
+        var page = Open(hearing);
+        await Shows(page, "ol.agenda .name", "AB 9001");
+        await Type(page, "#keep-video", "https://video.example/mine");
+        await Type(page, "#keep-bill", "AB 9001");
+        await ByStaff(new HearingCommand.SetVideo("https://video.example/theirs"));
+        await ByStaff(new HearingCommand.List(new(Bill, null, HearingStatus.Postponed, null)));
+        await Shows(page, "ol.agenda .chip", "Postponed");
+
+        await SavesOnSecondPress("The hearing’s stream", "Saved now: https://video.example/theirs", "Saved.");
+        await SavesOnSecondPress("A bill of this hearing", "Saved now: AB 9001: postponed", "AB 9001: saved.");
+
+        async Task SavesOnSecondPress(string form, string question, string done)
+        {
+            await page.InvokeAsync(() => page.Find($"form[aria-label='{form}']").Submit());
+            await Shows(page, ".keep .saved-version", question);
+            await page.InvokeAsync(() => page.Find($"form[aria-label='{form}']").Submit());
+            await Shows(page, ".keep [role=status]", done);
+        }
     }
 
     [Fact]

@@ -38,6 +38,8 @@ public sealed class LegislatorFilesTests
 
     private const string Census = "GEOID_SLDU2024_20|NAMELSAD_SLDU2024_20|GEOID_PLACE_20|NAMELSAD_PLACE_20|MTFCC_PLACE_20|AREALAND_PART\n";
 
+    private static readonly DateOnly March = new(2025, 3, 11);
+
     private static readonly Legislature Known = SomeLegislators.OfThree.Lookup();
 
     private static readonly CityMatcher Cities = new(
@@ -49,7 +51,7 @@ public sealed class LegislatorFilesTests
     [Fact]
     public void Open_States_zip_gives_offices_and_committees_and_says_what_it_leaves_out()
     {
-        var plan = new OpenStatesPlan(OpenStatesFile.Read(TheirZip()), Known);
+        var plan = new OpenStatesPlan(OpenStatesFile.Read(TheirZip()), Known, March);
 
         Assert.Equal(new Contact("916-555-0104", "Room 1", "530-555-0100", "1 Main St., Davis", "primero@legislature.example", "Napa"),
             plan.Command.Contacts.Single().Contact);
@@ -64,7 +66,7 @@ public sealed class LegislatorFilesTests
         const string Table = "id,name,current_district,current_chamber,family_name,capitol_voice\r\n"
             + "ocd-person/2,Dos Segundo,27,lower,Segundo,916-555-0127\r\nocd-person/7,Nuevo Quinto,3,upper,Quinto,916-555-0103\r\n";
 
-        var plan = new OpenStatesPlan(OpenStatesFile.Read(Encoding.UTF8.GetBytes(Table)), Known);
+        var plan = new OpenStatesPlan(OpenStatesFile.Read(Encoding.UTF8.GetBytes(Table)), Known, March);
 
         Assert.Equal(
             ["Dos Segundo: offices, with the Capitol at (916) 555-0127.", "1 person left out will be linked when an extract brings them."],
@@ -81,7 +83,7 @@ public sealed class LegislatorFilesTests
             Zip(("notes.txt", "Hello")), "id: ocd-person/1\nid: twice"u8.ToArray(),
         ];
 
-        Assert.All(files.Select(file => new OpenStatesPlan(OpenStatesFile.Read(file), Known)),
+        Assert.All(files.Select(file => new OpenStatesPlan(OpenStatesFile.Read(file), Known, March)),
             plan => Assert.Equal((0, 1), (plan.Changes.Count, plan.Notes.Count)));
     }
 

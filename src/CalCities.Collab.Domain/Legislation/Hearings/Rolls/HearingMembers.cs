@@ -18,13 +18,11 @@ public sealed record HearingMembers(ImmutableArray<HearingMember> All, int Seats
 {
     public int Needed => Outcomes.Majority(Seats);
 
-    /// <summary>Null for a floor, and where the hub has no list of the committee for the latest session.</summary>
-    public static HearingMembers? Of(HearingId hearing, string committee, Legislature legislature)
+    /// <summary>Null unless the hearing has a <see cref="RosterOf"/> that is confirmed for the session of its bills.</summary>
+    public static HearingMembers? Of(HearingId hearing, HearingView view, Legislature legislature)
     {
-        var name = committee.StartsWith($"{hearing.House} ", StringComparison.Ordinal) ? committee[hearing.House.Length..] : committee;
-        if (hearing.IsFloor || legislature.Committee(Enum.Parse<Chamber>(hearing.House), name) is not { Members.IsEmpty: false } roster)
-            return null;
-        if (roster.Years is not null && roster.Years != legislature.LatestSession)
+        var session = view.Bills.Max(bill => bill.Bill.Number?.Years) ?? legislature.LatestSession;
+        if (RosterOf(hearing, view, legislature) is not { Members.IsEmpty: false } roster || !roster.IsConfirmedFor(session))
             return null;
         var members = roster.Members.Select(member => (Member: member, Term: TermOf(member)))
             .OrderBy(one => (one.Member.Role == CommitteeRole.Member, one.Member.Role))
@@ -33,6 +31,19 @@ public sealed record HearingMembers(ImmutableArray<HearingMember> All, int Seats
         return new([.. members], roster.Seats);
 
         Term? TermOf(CommitteeMember member) => member.Legislator is { } id ? legislature.Find(id)?.Latest : null;
+    }
+
+    /// <summary>The committee's list, confirmed or not. Null for a floor or a subcommittee, and where the hub has none.</summary>
+    public static CommitteeRoster? RosterOf(HearingId hearing, HearingView view, Legislature legislature)
+    {
+        if (hearing.IsFloor || view.ByStaff is { IsSubcommittee: true })
+            return null;
+        // A hearing that only staff or a bill's history have listed has no name.
+        if (view.Committee.Length == 0)
+            return legislature.CommitteeWithCode(hearing.Committee);
+        var hasHouse = view.Committee.StartsWith($"{hearing.House} ", StringComparison.Ordinal);
+        var name = hasHouse ? view.Committee[hearing.House.Length..] : view.Committee;
+        return legislature.Committee(Enum.Parse<Chamber>(hearing.House), name);
     }
 
     /// <summary>A vote for each member. Whoever has none among these didn't vote.</summary>

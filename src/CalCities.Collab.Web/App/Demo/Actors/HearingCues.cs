@@ -21,7 +21,7 @@ internal static class HearingCues
 
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;
         var isWatched = new[] { "/", "/hearings", DemoFront.Path, $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
-        var members = legislature is null ? null : HearingMembers.Of(hearing, view.Committee, legislature);
+        var members = legislature is null ? null : HearingMembers.Of(hearing, view, legislature);
         var roll = OpenRoll.Of(bill);
         if (roll is not null && members is not null && NextVote(bill, members, roll.IsOnCall) is { } vote)
             return DemoCue.Of(reporter, vote, rest: !roll.IsOnCall ? 2 : isOpen ? 8 : 20);

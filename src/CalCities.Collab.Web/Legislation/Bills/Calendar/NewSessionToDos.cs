@@ -22,8 +22,12 @@ internal sealed class NewSessionToDos(BillQueries bills, TimeProvider clock) : I
             yield return Due("extract", $"The bills of {session}", "An admin imports the new session’s extract", "/admin/imports");
         if (IsOld(legislature?.LatestSession))
             yield return Due("legislators", $"The legislators of {session}", "They come with the extract", "/admin/legislators");
-        if (legislature?.View.ImportedCommittees.Any(committee => IsOld(committee.Years)) is true)
-            yield return Due("committees", $"The Legislature’s committees of {session}", "Import their rosters", "/admin/legislators");
+        if (legislature?.StandingCommittees.Any(committee => committee.IsUnconfirmed || IsOld(committee.Years)) is true)
+        {
+            yield return Due("committees", $"The Legislature’s committees of {session}", "Import or confirm their members",
+                "/admin/legislators/committees");
+        }
+
         foreach (var group in League.Groups.Where(group => group.Kind == GroupKind.PolicyCommittee))
         {
             if (await page.View(group.Group) is { Next: null, End: null, Term: { } term } && BeganBefore(term, year - 1))

@@ -27,7 +27,7 @@ internal sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bi
         var positions = await Task.WhenAll((row?.Bills ?? []).Where(bill => bill.ByLeague).Select(bill => PositionOn(bill.Bill)));
         var legislature = await topics.Legislature(CancellationToken.None);
         return new(row, named.ToFrozenDictionary(bill => bill.Id, bill => bill.Subject), positions.ToFrozenDictionary(),
-            legislature, HearingMembers.Of(hearing, view.Committee, legislature));
+            legislature, HearingMembers.Of(hearing, view, legislature));
     }
 
     private async Task<KeyValuePair<BillId, WatchedPosition>> PositionOn(BillId bill) => new(bill, new(

@@ -4,12 +4,15 @@ namespace CalCities.Collab.Legislators;
 internal sealed class OpenStatesPlan
 {
     private readonly Legislature legislature;
+    private readonly CommitteeDating dating;
     private readonly Dictionary<string, LegislatorId> byOpenStatesId = new(StringComparer.Ordinal);
     private readonly List<UnmatchedLegislator> unmatched = [];
+    private int keptOld;
 
-    public OpenStatesPlan(OpenStatesFile file, Legislature legislature)
+    public OpenStatesPlan(OpenStatesFile file, Legislature legislature, DateOnly today)
     {
         this.legislature = legislature;
+        dating = new(legislature.View, legislature.LatestSession, today);
         Notes = [.. file.Notes];
         foreach (var person in legislature.View.Legislators.Where(person => person.OpenStatesId.Length > 0))
             byOpenStatesId[person.OpenStatesId] = person.Id;
@@ -18,12 +21,14 @@ internal sealed class OpenStatesPlan
         var known = legislature.View.ImportedCommittees.ToDictionary(one => one.Key, StringComparer.Ordinal);
         foreach (var committee in committees)
         {
-            if (!known.Remove(committee.Key, out var before) || !before.Members.SequenceEqual(committee.Members))
-                Changes.Add($"{committee.Chamber} {committee.Name}: {Difference(before, committee)}.");
-            else if (legislature.LatestSession is { } years && before.Years != years)
-                Changes.Add($"{committee.Chamber} {committee.Name}: the same members, now for {LegislatorWords.Session(years)}.");
-            if (legislature.Committee(committee.Chamber, committee.Name) is { } roster)
-                Changes.AddRange(roster.Corrections.Where(seat => seat.Years != legislature.LatestSession).Select(Ended));
+            known.Remove(committee.Key, out var before);
+            Describe(committee, before);
+        }
+
+        if (keptOld > 0)
+        {
+            Notes.Add($"{Plural.Of(keptOld, "committee has", "committees have")} gained nobody, so Open States may still have last "
+                + "session’s members. Import again later, or confirm each under “Committee members”.");
         }
 
         if (file.HasAllCommittees && !committees.IsEmpty)
@@ -41,6 +46,35 @@ internal sealed class OpenStatesPlan
     public List<string> Changes { get; } = [];
 
     public List<string> Notes { get; }
+
+    /// <summary>"2027–28".</summary>
+    public string Session => LegislatorWords.Session(dating.Session);
+
+    /// <summary>The lists of a house whose session only staff can tell.</summary>
+    public IEnumerable<LegislativeCommittee> InQuestion(Chamber house) =>
+        Command.Committees.Where(one => one.Chamber == house && dating.MustAsk(one));
+
+    private void Describe(LegislativeCommittee committee, LegislativeCommittee? before)
+    {
+        var name = $"{committee.Chamber} {committee.Name}";
+        var dated = dating.Date(committee, currentHouses: [committee.Chamber]);
+        var roster = legislature.Committee(committee.Chamber, committee.Name);
+        if (before is null || !before.Members.SequenceEqual(committee.Members))
+        {
+            var doubt = dated.IsUnconfirmed ? " Its size isn’t confirmed." : "";
+            Changes.Add($"{name}: {Difference(before, committee)}.{doubt}");
+        }
+        else if (dated.Years is { } years && before.Years != years)
+        {
+            Changes.Add($"{name}: the same members, now for {LegislatorWords.Session(years)}.");
+        }
+
+        if (roster is null)
+            return;
+        if (dated.Years != legislature.LatestSession && !roster.IsConfirmedFor(legislature.LatestSession))
+            keptOld++;
+        Changes.AddRange(roster.Corrections.Where(seat => string.CompareOrdinal(seat.Years, dated.Years) < 0).Select(Ended));
+    }
 
     private static string Difference(LegislativeCommittee? before, LegislativeCommittee now)
     {

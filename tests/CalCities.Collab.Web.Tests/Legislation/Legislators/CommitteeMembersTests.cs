@@ -1,0 +1,37 @@
+using CalCities.Collab.Front;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Legislators;
+
+/// <summary>The tests' clock stands in the December in which the session of 2027–28 begins.</summary>
+public sealed class CommitteeMembersTests
+{
+    private const string Next = "20272028", Confirmation = "form[aria-label='Confirm the list'] p";
+
+    [Fact]
+    public async Task An_import_in_December_asks_and_staff_correct_and_confirm_a_list_without_overwriting_each_other()
+    {
+        await using var host = await WholeHost.Start();
+        await host.Do(LegislatureId.California,
+            new LegislatureCommand.Observe([.. SomeLegislators.Three.Seats.Select(seat => seat with { Years = Next })]));
+        using var staff = await host.Browser(await host.Join("staff", "Staff", null, Duty.Staff));
+        var address = LegislatorWords.AddressOfCommittee(Chamber.Assembly, "Local Government");
+
+        var importing = await staff.Read("/admin/legislators");
+        var preview = await staff.Press(importing, "Upload and preview", ("file", LegislatorFilesTests.TheirZip()));
+        Assert.Equal(["Are these the Assembly’s committees of 2027–28?"], preview.Says("[aria-labelledby=preview] label"));
+        var unanswered = await staff.Press(preview, "Import");
+        Assert.Equal(["assembly: Choose an answer. If you aren’t sure, choose “No, or I don’t know”."], unanswered.Errors());
+        await staff.Press(unanswered, "Import", ("assembly", "no"));
+
+        var opened = await staff.Read(address);
+        Assert.Equal(["This list isn’t confirmed for 2027–28."], opened.Says($"{Confirmation} b"));
+        await staff.Press(await staff.Read(address), "Save", ("legislator", "2"), ("role", "NotAMember"));
+        Assert.Equal([LegislatorRefusals.MembersChanged.Sentence], (await staff.Press(opened, "Confirm 3 seats")).Errors());
+        var asked = await staff.Press(opened, "Save", ("legislator", "2"), ("role", "Member"));
+        Assert.Equal([LegislatorRefusals.SeatChanged.Sentence], asked.Errors());
+
+        var confirmed = await staff.Press(await staff.Press(asked, "Save"), "Confirm 3 seats");
+        Assert.Equal(["In 2027–28, a bill needs 2 ayes here."], confirmed.Says(Confirmation));
+    }
+}
