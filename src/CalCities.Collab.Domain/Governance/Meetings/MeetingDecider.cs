@@ -104,7 +104,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
         Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet or BallotRepeated => Parts.Votes,
-        BallotCorrected or VoteCorrected => Parts.Votes,
+        BallotCorrected or VoteCorrected or VoidProposed => Parts.Votes,
         CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,

@@ -45,7 +45,7 @@ public sealed class MeetingVisibility : IActorVisibility<MeetingView, MeetingEve
     public static MeetingView For(MeetingAudience audience, MeetingView view)
     {
         if (HiddenIn(view.State) is null || (audience == MeetingAudience.Voters && view.Session!.Rules.Tally == TallyPolicy.AfterOwnVote))
-            return HiddenTally.WithoutVoided(view);
+            return HiddenTally.WithoutVoided(view, isForPublic: audience == MeetingAudience.Public);
         return HiddenTally.Cut(view, own: null, keepsRoll: false);
     }
 

@@ -164,7 +164,7 @@ internal sealed class RandomMeeting
         57 => (Clerk,
             OneIn(3) ? new MeetingCommand.MarkAllSilent(Vote, [Seat]) : new MeetingCommand.MarkSilent(Vote, Seat, Any<Silence>())),
         58 => (Chair, OneIn(2) ? new MeetingCommand.CloseVote(Vote) : new MeetingCommand.AbandonVote(Vote, OneIn(5))),
-        59 => (Chair, new MeetingCommand.VoidVote(Vote, Text)),
+        59 => OneIn(2) ? (Chair, new MeetingCommand.VoidVote(Vote, Text)) : (Clerk, new MeetingCommand.AgreeToVoid(Vote)),
         60 when OneIn(2) => (Clerk, Pick<MeetingCommand>(
             new MeetingCommand.AddParagraph(random.Next(20), 0, Text), new MeetingCommand.RemoveParagraph(random.Next(20), 0, 1, Text),
             new MeetingCommand.EditParagraph(random.Next(20), 0, 1, Text, Text))),

@@ -91,6 +91,7 @@ public sealed class NotaryTests(OneHost shared) : IClassFixture<OneHost>, IAsync
         var results = await Results();
         Assert.Equal(results[1], (await Ledger()).Successor(results[0]));
         await body.Do(body.Chair, new MeetingCommand.VoidVote(2, "The mover had not voted with the majority."));
+        await body.Do(body.Ben, new MeetingCommand.AgreeToVoid(2));
         Assert.Null((await Ledger()).Successor(results[0]));
     }
 

@@ -402,6 +402,10 @@ public abstract partial record MeetingEvent
         /// <summary>A correction voided it after other business had begun. <see cref="BusinessReopened"/> says what comes back.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsLate { get; init; }
+
+        /// <summary>The second person, where a <see cref="VoidProposed"/> came first.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Byline? AgreedBy { get; init; }
     }
 
     /// <summary>

@@ -92,6 +92,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
         Assert.All(closed.GetProperty("ballots").EnumerateArray(), ballot => Assert.Matches("^[0-9A-F]{4}-[0-9A-F]{4}$", ballot.Text("receipt")));
 
         await Do(chair, new MeetingCommand.VoidVote(1, "Nobody heard it"));
+        await Do(ana, new MeetingCommand.AgreeToVoid(1));
         var voided = Assert.Single((await reads.Ask("/api/v1/meetings/june/votes")).Body.GetProperty("items").EnumerateArray());
         Assert.Equal(("Void", "Nobody heard it"), (voided.Text("state"), voided.Text("voided")));
     }

@@ -54,7 +54,8 @@ internal static class CandidateRules
         {
             NominationsOpened e => e.Office,
             Nominated or NominationSeconded or NominationAnswered or NominationsClosed or CandidatePut => session.Business.Election?.Office,
-            VoteOpened or VoteClosed or VoteVoided or RollCallDemanded or Objected or MotionWithdrawn => session.Top?.Elects?.Office,
+            VoteOpened or VoteClosed or VoidProposed or VoteVoided or RollCallDemanded or Objected or MotionWithdrawn =>
+                session.Top?.Elects?.Office,
             _ => MeetingVisibility.IsOfTheTally(step) ? session.Top?.Elects?.Office : null,
         };
         return office is null ? null : session.Business.Elections.FirstOrDefault(one => one.Office.IsSameAs(office));

@@ -36,12 +36,14 @@ internal static class HiddenTally
     /// <summary>It was never counted, so it has no result.</summary>
     private static bool WasVoidedWhileOpen(VoteDone done) => done.Why is null;
 
-    /// <summary>Without the ballots of those votes. Minutes that a body approved as a log of every ballot keep their words.</summary>
-    public static MeetingView WithoutVoided(MeetingView whole)
+    /// <summary>
+    /// Without the ballots of those votes. Minutes that a body approved as a log of every ballot keep their words, for members only.
+    /// </summary>
+    public static MeetingView WithoutVoided(MeetingView whole, bool isForPublic = false)
     {
         if (whole.Unannounced.IsEmpty && !VoidedIn(whole.Session).Any())
             return whole;
-        return whole.Plan!.Minutes.AreTheLog ? whole : Sealed.Get(whole, Seal);
+        return whole.Plan!.Minutes.AreTheLog && !isForPublic ? whole : Sealed.Get(whole, Seal);
     }
 
     /// <summary>Members still see what they cast themselves in such a vote. It is on no roll.</summary>

@@ -4,7 +4,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// A vote is opened, closed or voided. Closing freezes the ballots, and states the result and why. One that was taken on paper while the
+/// A vote is opened or closed. Closing freezes the ballots, and states the result and why. One that was taken on paper while the
 /// hub was away is entered by chair or clerk, under the same rules.
 /// </summary>
 internal static class VoteRules
@@ -65,6 +65,8 @@ internal static class VoteRules
         var hasQuorumOnlyByThoseWhoLeft = why.IsDecided && why.QuorumNeeded > 0 && !session.HasQuorum;
         if (hasQuorumOnlyByThoseWhoLeft)
             return MeetingRefusals.QuorumGone;
+        if (why.Outcome == VoteOutcome.NoQuorum && VoidRules.ValidateEndingWithoutQuorum(context) is { } tooSoon)
+            return tooSoon;
         return Closed(context, vote, why);
     }
 
@@ -77,38 +79,6 @@ internal static class VoteRules
         var closed = isAdopted ? Adoption(context, vote, why) : new(vote.Vote, why);
         var follows = isAdopted ? CarriedOut(context) : [];
         return Decision<MeetingEvent>.Accept([closed, .. Consequences(context, VotesFold.Closed(session, closed), vote.Vote), .. follows]);
-    }
-
-    public static Decision<MeetingEvent> VoidVote(MeetingContext context, MeetingCommand.VoidVote c)
-    {
-        var ended = context.Session.Votes.ResultOf(c.Vote);
-        if (context.NotPresiding() is { } refusal)
-            return refusal;
-        if (ended is { Voided: not null })
-            return Decision<MeetingEvent>.Accept();
-        if (c.Vote < 1 || c.Vote != context.Session.Votes.LastVote)
-            return MeetingRefusals.NoSuchVote;
-        if (OutOfOrder(context.Session, Act.VoidVote) is { } outOfOrder)
-            return outOfOrder;
-        if (ended is { Motion.Elects: not null })
-            return FloorElectionRefusals.NeedsTwoToVoid;
-        if (ended is not null && ValidateGoingBack(context, ended) is { } changedSince)
-            return changedSince;
-        if (Cleaned.Reason(c.Reason) is not { } reason)
-            return MeetingRefusals.BadReason;
-        return Decision<MeetingEvent>.Accept(Voided(context, reason, context.OfficersByline));
-    }
-
-    public static Decision<MeetingEvent> AbandonVote(MeetingContext context, MeetingCommand.AbandonVote c)
-    {
-        if (context.ChairMayNot(Act.VoidVote) is { } refusal)
-            return refusal;
-        if (context.Session.Votes.OpenAs(c.Vote) is null)
-            return MeetingRefusals.NoSuchVote;
-        if (!context.Session.HasLostQuorumInVote)
-            return MeetingRefusals.QuorumIsBack;
-        var ended = c.Adjourns ? ChairRules.Adjourned(context) : [new MeetingEvent.Recessed(context.OfficersByline)];
-        return Decision<MeetingEvent>.Accept([.. Voided(context, "The quorum was lost", context.OfficersByline), .. ended]);
     }
 
     /// <summary>Why the motions of the last vote can't be pending again as they were.</summary>
@@ -127,7 +97,7 @@ internal static class VoteRules
         isOnPaper ? context.Lacks(MeetingRights.EnterPaper) : context.NotPresiding();
 
     /// <summary>For the one who presides, whoever enters it.</summary>
-    private static Refusal? OutOfOrder(Session session, Act act) => session.Roll.Presiding is { } chair
+    public static Refusal? OutOfOrder(Session session, Act act) => session.Roll.Presiding is { } chair
         ? Parliamentarian.Validate(session, chair, session.Roll.SeatOf(chair), Move.Of(act))?.Refusal
         : throw new UnreachableException("Nobody presides over a meeting in session.");
 
@@ -171,12 +141,6 @@ internal static class VoteRules
     /// <summary>The motions that are pending or decided again, as they were, when this vote is void.</summary>
     private static ImmutableArray<StatedMotion> BroughtBack(Session session, VoteDone done) =>
         Decisions.ReopenedBy(session, done) is { } again ? done.Motions.Add(again.Motion) : done.Motions;
-
-    public static ImmutableArray<MeetingEvent> Voided(MeetingContext context, string reason, Byline by) =>
-    [
-        new MeetingEvent.VoteVoided(context.Session.Votes.LastVote, reason, by),
-        .. Consequences(context, VotesFold.Voided(context.Session, reason), context.Session.Votes.LastVote),
-    ];
 
     /// <summary>
     /// What changes outside the meeting: positions, advice, resolutions, minutes of earlier meetings, and items sent elsewhere.

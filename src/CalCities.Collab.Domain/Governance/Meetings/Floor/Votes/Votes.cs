@@ -13,6 +13,9 @@ public sealed record Votes
     /// <summary>Of the open vote's ballots, by seat.</summary>
     public ImmutableSortedDictionary<string, ChoiceHistory> Histories { get; init; } = ByMember<ChoiceHistory>.None;
 
+    /// <summary>The last request to void a vote. <see cref="VoidProposal.WaitingIn"/> says whether it still waits.</summary>
+    public VoidProposal? VoidProposal { get; init; }
+
     /// <summary>The number of the last vote that was put; 0 before the first.</summary>
     public int LastVote => (Open ?? Results.LastOrDefault()?.Vote)?.Vote ?? 0;
 

@@ -6,7 +6,8 @@ internal static class VotesFold
 {
     public static Votes After(Session before, Recorded<MeetingEvent> recorded) => recorded.Event switch
     {
-        MeetingEvent.VoteOpened e => before.Votes with { Open = Opened(e, before.Top!.Wording, recorded.Time) },
+        MeetingEvent.VoteOpened e => before.Votes with { Open = Opened(e, before.Top!.Wording, recorded.Time), VoidProposal = null },
+        MeetingEvent.VoidProposed e => before.Votes with { VoidProposal = new(e.Vote, e.Reason, recorded.Actor.Member, e.By) },
         MeetingEvent.VoteClosed e => Closed(before, e),
         MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason),
         MeetingEvent.BallotCorrected e => CorrectionFold.Corrected(before, e, recorded.Time),

@@ -135,6 +135,7 @@ internal static class UndoRules
             PointRuledOn or RuledInOrder or ActRuledInOrder => "the ruling",
             VoteOpened => "the opening of the vote",
             VoteClosed e when session.Votes.ResultOf(e.Vote)?.Vote.Method != Voting.VoteMethod.RollCall => "the result of the vote",
+            VoidProposed => "the request to void the vote",
             VoteVoided when meeting is Meeting.Sitting => "the voiding of the vote",
             _ => null,
         };

@@ -117,6 +117,8 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         SilenceTakenBack e => Line($"{Name(e.Seat)}: the last entry was a mistake, and is taken out", e.Vote),
         HandsEntered e => Line($"Hands counted: {e.Yes} yes, {e.No} no, {e.Abstain} abstaining", e.Vote),
         VoteClosed e => Result(e).SelectMany(text => Line(text, e.Vote)),
+        VoidProposed e => Line($"{e.By.DisplayName} asked to void vote {e.Vote}: {e.Reason}", e.Vote),
+        VoteVoided { AgreedBy: { } second } e => Line($"Vote {e.Vote} voided as asked: {second.DisplayName} agreed", e.Vote),
         VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
         BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
         BusinessReopened e => Line(CorrectionText.Of(view, e), e.Vote),
@@ -181,6 +183,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
             or TakenUpWithoutSecond or DiedForWantOfSecond or NominationsOpened or NominationsClosed or PointRuledOn or RuledInOrder
             or ActRuledInOrder or RollCallDemanded { Seat: null } or VoteOpened { TakenOnPaper: null }
             when before is { Roll.Presiding: { } officer } && recorded.Actor.Member != officer => ByOperator,
+        VoteVoided { AgreedBy: not null } => "",
         VoteVoided e when before is { Roll: var roll } && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => ByOperator,
         _ => "",
     };

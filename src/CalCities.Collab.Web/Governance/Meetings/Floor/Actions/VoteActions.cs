@@ -81,6 +81,18 @@ internal static class VoteActions
         },
     ];
 
+    /// <summary>Null for whoever asked, and for those who can't be the second person.</summary>
+    public static MeetingAction? AgreeToVoid(Room room, VoidProposal proposal)
+    {
+        if (proposal.Member == room.Me || !VoidRights.MayAgree(new(room.Me, room.Profile), room.Plan.Group, room.Session!))
+            return null;
+        return new(FormattableString.Invariant($"Agree to void vote {proposal.Vote}"), new MeetingCommand.AgreeToVoid(proposal.Vote))
+        {
+            Note = "Its ballots won’t count, and the motion is pending again. The record says that you agreed.",
+            Button = "Yes, void the vote",
+        };
+    }
+
     public static MeetingAction? Objection(Room room, BallotBox vote) =>
         room.Role.CanEnterForMembers && vote.Method is VoteMethod.Voice or VoteMethod.UnanimousConsent
             ? new MeetingAction("A member objects") { Button = "Call the roll", Keywords = "demand a roll call" }
@@ -175,15 +187,17 @@ internal static class VoteActions
     {
         var session = room.Session!;
         var last = session.Business.BeforeVote is not null && session.Results is [.., { Voided: null } done] ? done : null;
-        if ((session.Vote ?? last?.Vote)?.Vote is not { } vote)
+        if ((session.Vote ?? last?.Vote)?.Vote is not { } vote || VoidProposal.WaitingIn(session)?.Member == room.Me)
             return null;
 
         var why = ActionField.Reason("Why?");
         var back = session.Vote is null && last is { IsAdopted: true, Motion.To: { } to } ? $" The item comes back from {to.Name}." : "";
+        var effect = $"Its ballots don’t count, and the motion is pending again.{back}";
+        var asksFirst = VoidRules.NeedsSecondPerson(room.View.State, room.Me) && VoidProposal.WaitingIn(session) is null;
         return new MeetingAction(FormattableString.Invariant($"Void vote {vote}"))
         {
-            Note = $"Its ballots stay in the record but don’t count. The motion is pending again.{back}",
-            Button = "Void the vote",
+            Note = asksFirst ? $"You have seen the tally, so a member or the clerk must agree. {effect}" : effect,
+            Button = asksFirst ? "Ask to void the vote" : "Void the vote",
             Keywords = "mistake wrong cancel undo again redo",
         }.Asking([why], answers => new MeetingCommand.VoidVote(vote, answers[why]));
     }
