@@ -26,6 +26,7 @@ public sealed record Conference(
         return recorded.Event switch
         {
             ConferenceEvent.Planned e => view with { Plan = e.Plan, CommitteeName = e.CommitteeName, AssemblyName = e.AssemblyName },
+            ConferenceEvent.DeadlinesMoved e => view with { Plan = e.Plan },
             ConferenceEvent.Proposed e => view with { Resolutions = view.Resolutions.Add(new(e.Number, 1, e.Draft, e.Sponsor, member)) },
             ConferenceEvent.Reworded e => view.With(e.Number,
                 one => one with { Version = one.Version + 1, Draft = e.Draft, Signatures = [], Submitted = null }),

@@ -13,7 +13,7 @@ public abstract record ConferenceCommand : ICommand
 
     ImmutableArray<StreamId> ICommand.Needs => [.. Named().Where(stream => StreamId.TryParse(stream.ToString(), out _)).Distinct()];
 
-    bool ICommand.NeedsParents => this is Withdraw;
+    bool ICommand.NeedsParents => this is Withdraw or FollowMeeting;
 
     Pace ICommand.Pace => this is Propose or Reword ? Pace.Writing : Pace.Ordinary;
 
@@ -43,7 +43,12 @@ public abstract record ConferenceCommand : ICommand
 
     /// <summary>Names all its policy committees. With none, it goes straight to the Resolutions Committee.</summary>
     [Kind("conferences.refer")]
-    public sealed record Refer(int Number, int Version, ImmutableArray<GroupId> Committees) : ConferenceCommand;
+    public sealed record Refer(int Number, int Version, ImmutableArray<GroupId> Committees) : ConferenceCommand
+    {
+        /// <summary>The <see cref="ReviewRules.ReferralOf"/> that its writer saw. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     [Kind("conferences.withdraw")]
     public sealed record Withdraw(int Number) : ConferenceCommand;
@@ -90,6 +95,10 @@ public abstract record ConferenceCommand : ICommand
     /// <summary>This meeting got one of its resolutions on its agenda. By the hub's rule alone.</summary>
     [Kind("conferences.note-meeting")]
     public sealed record NoteMeeting(MeetingId Meeting) : ConferenceCommand;
+
+    /// <summary>This meeting has moved from that start, and the deadlines go with it. By the hub's rule alone.</summary>
+    [Kind("conferences.follow-meeting")]
+    public sealed record FollowMeeting(MeetingId Meeting, DateTimeOffset From) : ConferenceCommand;
 
     private IEnumerable<StreamId> Named() => this switch
     {

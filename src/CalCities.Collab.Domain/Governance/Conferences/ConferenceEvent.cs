@@ -13,6 +13,10 @@ public abstract record ConferenceEvent
     [Kind("conferences.planned.v1")]
     public sealed record Planned(ConferencePlan Plan, string CommitteeName, string AssemblyName) : ConferenceEvent;
 
+    /// <summary>One of its two meetings has moved. The plan is the same but for its deadlines.</summary>
+    [Kind("conferences.deadlines-moved.v1")]
+    public sealed record DeadlinesMoved(ConferencePlan Plan) : ConferenceEvent;
+
     [Kind("conferences.proposed.v1")]
     public sealed record Proposed(int Number, ResolutionDraft Draft, Sponsor Sponsor, Byline By) : ConferenceEvent, ISigned;
 

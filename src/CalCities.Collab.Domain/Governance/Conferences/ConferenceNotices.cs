@@ -20,6 +20,7 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
         var subject = SubjectId.Of(recorded.Stream);
         return recorded.Event switch
         {
+            ConferenceEvent.DeadlinesMoved e => [new Retract(subject, "deadlines"), DeadlinesMoved(e.Plan)],
             ConferenceEvent.Signed e => Signed(Of(e.Number)),
             ConferenceEvent.SignatureTakenBack e when Of(e.Number).Signatures.Count < view.Plan!.Concurrences => [Done(e.Number, "submit")],
             ConferenceEvent.Reworded e => Reworded(e.Number),
@@ -56,6 +57,15 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
                 Key = $"{number}/{key}",
                 Excerpt = Notice.Shorten(Of(number).Draft.Title),
             };
+
+        Notify DeadlinesMoved(ConferencePlan plan)
+        {
+            var authors = view.Resolutions.Where(one => one is { Submitted: null, Withdrawn: null }).Select(one => one.Author).Distinct();
+            var sentence = $"A meeting of the conference has moved. Resolutions are due {California.DateAndTime(plan.SubmitBy)}, "
+                + $"and petitions close {California.DateAndTime(plan.SignBy)}";
+            var notice = new Notice(ToDo, subject, plan.Title, $"{sentence.TrimEnd('.')}.", $"/resolutions?of={recorded.Stream.Key}");
+            return new(Audience.Of(authors).Plus(Audiences.Staff), notice with { Key = "deadlines" });
+        }
 
         IEnumerable<NoticeAction> Signed(ConferenceResolution one)
         {

@@ -20,9 +20,13 @@ public sealed record ConferencePlan(
     /// <summary>Twice the cities that California has.</summary>
     public const int MaxCities = 1_000;
 
-    /// <summary>How long before the Assembly <see cref="SignBy"/> was meant to be, for saving again after that meeting has moved.</summary>
+    /// <summary>How long before the Assembly <see cref="SignBy"/> is, wherever that meeting moves.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? PetitionHours { get; init; }
+
+    /// <summary>How many days before the Resolutions Committee's meeting <see cref="SubmitBy"/> is, wherever that one moves.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? SubmitDays { get; init; }
 
     /// <summary>Rounded up: 10% of 476 cities is 48.</summary>
     [JsonIgnore]

@@ -35,7 +35,7 @@ public sealed class ConferenceRights : IRights
         new("one's city's", ActorKinds.CityClerk | ActorKinds.Delegate, ConferenceRefusals.OnlyTheCity, "conferences.instruct");
 
     public static readonly Right Record = new("any", ActorKinds.Rule, ConferenceRefusals.OnlyTheHub,
-        "conferences.record-action", "conferences.recheck", "conferences.note-meeting");
+        "conferences.record-action", "conferences.recheck", "conferences.note-meeting", "conferences.follow-meeting");
 
     public static readonly Right See =
         new("drafts only for members; an instruction only in its city", Relations.Anyone, KernelRefusals.NoStanding, "see conference");

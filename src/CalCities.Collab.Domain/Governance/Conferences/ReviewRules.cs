@@ -15,6 +15,11 @@ public static class ReviewRules
         resolution is { Submitted: not null, Withdrawn: null, Draft.IsPetition: false }
         && !resolution.Actions.Exists(action => action.Body.Group == plan.Committee || action.Body.Group == GroupId.Assembly);
 
+    /// <summary>Its policy committees by name; empty until it is referred.</summary>
+    public static string ReferralOf(ConferenceResolution resolution) => resolution is { IsReferred: true, Committees.IsEmpty: true }
+        ? "No policy committee"
+        : string.Join("; ", resolution.Committees.Select(body => body.Name));
+
     internal static Decision<ConferenceEvent> Refer(ConferenceContext context, ConferenceResolution resolution, ConferenceCommand.Refer c)
     {
         ImmutableArray<GroupId> wanted = c.Committees.IsDefault ? [] : [.. c.Committees.Distinct()];
@@ -29,6 +34,8 @@ public static class ReviewRules
             return ConferenceRefusals.NotSubmitted;
         if (resolution.IsReferred && dropped.Count == 0 && wanted.Length == resolution.Committees.Length)
             return ConferenceDecider.Unchanged;
+        if (c.Replaces is { } seen && !Edits.AreSame(seen, ReferralOf(resolution)))
+            return Edits.SavedMeanwhile;
         // One that only referred it can be dropped, or that referral could keep it from the conference.
         if (!MayBeReferred(context.Plan, resolution) || dropped.Exists(body => ResolutionRoute.HasVerdictOf(body, resolution)))
             return ConferenceRefusals.HasActed;

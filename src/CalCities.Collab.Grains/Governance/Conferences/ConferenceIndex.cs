@@ -9,7 +9,8 @@ internal sealed class ConferenceIndex : IIndex
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
-        if (recorded.Event is not ConferenceEvent.Planned { Plan: var plan })
+        var plan = (recorded.Event as ConferenceEvent.Planned)?.Plan ?? (recorded.Event as ConferenceEvent.DeadlinesMoved)?.Plan;
+        if (plan is null)
             return;
         batch.Run(
             """

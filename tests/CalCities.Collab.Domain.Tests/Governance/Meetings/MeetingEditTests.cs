@@ -12,6 +12,21 @@ public sealed class MeetingEditTests
             .AsksBeforeReplacing("Theirs", Clerk, seen => new ListStaff("Mine") { Replaces = seen });
 
     [Fact]
+    public void A_time_and_place_ask_before_they_replace_a_colleagues() =>
+        Scheduled.AsksBeforeReplacing(Rearrange.Outline("June meeting", Starts, Hall), Clerk,
+            seen => new Rearrange("June meeting", Starts.AddDays(1), Hall) { Replaces = seen });
+
+    [Fact]
+    public void An_old_form_does_not_publish_advice_that_a_colleague_has_since_kept_for_members()
+    {
+        var published = Item(ItemKind.Action, "Solid waste", Sb54) with { PublishesAdvice = true };
+        var kept = Scheduled.Do(Clerk, new AddItem(published)).Do(Staff, new ChangeItem(1, published with { PublishesAdvice = false }));
+
+        kept.When(new ChangeItem(1, published with { Title = "Waste" }) { Replaces = published.Outline() }, Clerk)
+            .ThenRefused(Edits.SavedMeanwhile);
+    }
+
+    [Fact]
     public void An_agenda_item_asks_before_it_replaces_a_colleagues()
     {
         var theirs = new ItemText(ItemKind.Action, "Rates", null, null, []) { Description = "Theirs" };

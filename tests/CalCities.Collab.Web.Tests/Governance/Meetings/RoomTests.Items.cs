@@ -137,7 +137,9 @@ public sealed partial class RoomTests
         form.Render(p => p.Add(c => c.Room, RoomOf(Do(planned, Clerk, new MeetingCommand.Rearrange("June meeting", starts.AddDays(1), hall)), Clerk)));
         await form.Find("form").SubmitAsync();
 
-        Assert.Equal([new MeetingCommand.Rearrange("June meeting", starts.AddDays(1), hall with { Video = "https://example.org/new" })], sent.Select(one => one.Command));
+        var both = new MeetingCommand.Rearrange("June meeting", starts.AddDays(1), hall with { Video = "https://example.org/new" });
+        var seen = MeetingCommand.Rearrange.Outline("June meeting", starts.AddDays(1), hall);
+        Assert.Equal([both with { Replaces = seen }], sent.Select(one => one.Command));
         // Under way, the place alone is set right.
         Assert.Equal(["meeting-address", "meeting-room", "meeting-video", "meeting-telephone"], Render<EditPlace>(p => p.Add(c => c.Room, RoomOf(Called, Clerk))).FindAll(".field input").Select(field => field.Id));
     }

@@ -11,7 +11,23 @@ public abstract partial record MeetingCommand
 
     /// <summary>Another title, time or place.</summary>
     [Kind("meetings.rearrange")]
-    public sealed record Rearrange(string Title, DateTimeOffset Starts, Place Place) : MeetingCommand;
+    public sealed record Rearrange(string Title, DateTimeOffset Starts, Place Place) : MeetingCommand
+    {
+        /// <summary>The <see cref="Outline"/> of what its writer saw. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+
+        /// <summary>What the form holds, one part on each line.</summary>
+        public static string Outline(string title, DateTimeOffset starts, Place place)
+        {
+            string[] parts =
+            [
+                title, California.DateAndTime(starts), place.Address, place.Room, place.Video, place.Telephone,
+                place.HasCaptions ? "Captions are provided" : "",
+            ];
+            return string.Join('\n', parts.Where(part => part.Length > 0));
+        }
+    }
 
     [Kind("meetings.cancel")]
     public sealed record Cancel(string Reason) : MeetingCommand;

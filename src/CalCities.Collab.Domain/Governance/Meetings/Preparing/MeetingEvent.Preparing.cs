@@ -16,6 +16,10 @@ public abstract partial record MeetingEvent
         /// <summary>Whose meeting it is; not told before 2026-11-24.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
+
+        /// <summary>Null unless the start changed, and the meeting belongs to a conference.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ConferenceMove? Move { get; init; }
     }
 
     [Kind("meetings.cancelled.v1")]

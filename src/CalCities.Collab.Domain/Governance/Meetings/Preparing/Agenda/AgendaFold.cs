@@ -29,8 +29,12 @@ internal static class AgendaFold
         _ => throw MeetingFold.CannotFollow(recorded),
     });
 
-    private static MeetingPlan Added(MeetingPlan plan, AgendaItem item) =>
-        With(plan, plan.Items.Add(item)) with { LastItem = Math.Max(plan.LastItem, item.Item) };
+    private static MeetingPlan Added(MeetingPlan plan, AgendaItem item)
+    {
+        if (ResolutionText.ConferenceOfNotice(item) is { } conference && !plan.Conferences.Contains(conference))
+            plan = plan with { Conferences = plan.Conferences.Add(conference) };
+        return With(plan, plan.Items.Add(item)) with { LastItem = Math.Max(plan.LastItem, item.Item) };
+    }
 
     /// <summary>An item that goes back to its place can leave the agenda as it was posted.</summary>
     private static MeetingPlan Moved(MeetingPlan plan, MeetingEvent.ItemMoved e)

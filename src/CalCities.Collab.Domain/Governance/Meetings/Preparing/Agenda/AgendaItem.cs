@@ -61,6 +61,7 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
         string?[] parts =
         [
             $"{Title} ({Kind})", Description, Presenter, Time, Bill?.Number?.ToString(), Recommends?.InWords(),
+            PublishesAdvice ? "Publishes staff’s recommendation" : null,
             .. Attachments.Select(attachment => $"{attachment.Name}: {attachment.Address}"),
         ];
         return string.Join('\n', parts.Where(part => !string.IsNullOrEmpty(part)));

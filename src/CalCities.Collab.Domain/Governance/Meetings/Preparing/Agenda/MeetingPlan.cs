@@ -24,6 +24,9 @@ public sealed record MeetingPlan(
     /// <summary>What came from earlier agendas, so that each comes once.</summary>
     public ImmutableHashSet<TakenItem> TakenOver { get; init; } = [];
 
+    /// <summary>The conferences that were planned with this meeting, even if their item was removed since.</summary>
+    public ImmutableArray<Conferences.ConferenceId> Conferences { get; init; } = [];
+
     public MinutesState Minutes { get; init; } = MinutesState.Draft;
 
     /// <summary>

@@ -31,6 +31,10 @@ public sealed record ResolutionText(
 
     public static bool IsNotice(AgendaItem item) => item.Source?.StartsWith(NoticePrefix, StringComparison.Ordinal) == true;
 
+    /// <summary>Null for an item that isn't a conference's notice.</summary>
+    public static ConferenceId? ConferenceOfNotice(AgendaItem item) =>
+        IsNotice(item) ? new ConferenceId(item.Source![NoticePrefix.Length..]) : null;
+
     /// <summary>The conference brings it to its own two bodies. A referral there would add a second item, or come too late.</summary>
     public bool MayBeReferred(GroupId from, GroupKind to) =>
         IsPastAssembly || from == GroupId.Assembly || to is not (GroupKind.GeneralAssembly or GroupKind.ResolutionsCommittee);

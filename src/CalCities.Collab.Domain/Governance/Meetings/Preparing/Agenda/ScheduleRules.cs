@@ -40,7 +40,15 @@ internal static class ScheduleRules
             return MeetingRefusals.InThePast;
         if (keepsTitleAndStart && place == plan.Place)
             return Decision<MeetingEvent>.Accept();
-        var rearranged = new MeetingEvent.Rearranged(title, c.Starts, place, context.Byline) { Group = plan.Group };
+        var saved = MeetingCommand.Rearrange.Outline(plan.Title, plan.Starts, plan.Place);
+        if (Edits.WouldOverwrite(c.Replaces, saved, MeetingCommand.Rearrange.Outline(title, c.Starts, place)))
+            return Edits.SavedMeanwhile;
+        var movesConference = c.Starts != plan.Starts && !plan.Conferences.IsEmpty;
+        var rearranged = new MeetingEvent.Rearranged(title, c.Starts, place, context.Byline)
+        {
+            Group = plan.Group,
+            Move = movesConference ? new(plan.Starts, plan.Conferences) : null,
+        };
         // Regrets were for the earlier time.
         var outdated = plan.Absences.Regrets.Where(_ => c.Starts != plan.Starts).Select(seat => new MeetingEvent.RegretsTakenBack(seat));
         return Decision<MeetingEvent>.Accept([rearranged, .. outdated]);
