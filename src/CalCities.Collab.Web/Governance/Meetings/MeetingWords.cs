@@ -61,7 +61,17 @@ internal static class MeetingWords
 
     /// <summary>"Staff: Support"; of what the docket brought, "Recommended: Support", for its title names who recommends it.</summary>
     public static string? Recommended(AgendaItem item) =>
-        item.Text.Recommends is { } words ? $"{WhoRecommends(item)}: {MotionText.Of(words)}" : null;
+        item.Text.Recommends is { } words ? $"{WhoRecommends(item)}: {MotionText.Of(words)}" : OnConsent(item);
+
+    /// <summary>What adopting the calendar does with a consent item that has no recommendation; null for any other item.</summary>
+    public static string? OnConsent(AgendaItem item)
+    {
+        if (item.Text is not { Kind: ItemKind.Consent, Recommends: null })
+            return null;
+        if (!ConsentItems.LacksRecommendation(item))
+            return "Recommended action: Approve as presented";
+        return item.Text.PublishesAdvice ? null : "Nothing is recommended, so it needs a motion of its own.";
+    }
 
     public static string WhoRecommends(AgendaItem item, string staff = "Staff") =>
         item.Text.Recommends is { Position: null } ? "Recommended action" : item.IsWrittenByStaff() ? staff : "Recommended";

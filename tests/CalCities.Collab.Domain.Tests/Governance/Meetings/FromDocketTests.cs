@@ -61,7 +61,8 @@ public sealed class FromDocketTests
         var suspended = up.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended));
         Assert.DoesNotContain(ReadyWords.Of(suspended.Plan(), suspended.Now()), ready => ready.Name.StartsWith("Move the", StringComparison.Ordinal));
 
-        var adopted = Carried(Calendar.Do(Chair, new MeetingCommand.CallItem(1)).Do(Ana, Moves(Ana, MotionKind.Main)), TheRule, new MeetingCommand.ReviseItem("a", Suspended));
+        var rest = Calendar.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended)).Do(Chair, new MeetingCommand.CallItem(2));
+        var adopted = Carried(rest.Do(Ana, Moves(Ana, MotionKind.Main)));
         Assert.Equal([2], adopted.Log.Select(recorded => recorded.Event).OfType<MeetingEvent.Resolved>().SelectMany(told => told.On).Select(on => on.Item));
         adopted.When(new MeetingCommand.ReviseItem("b", Suspended), TheRule).ThenNothing();   // that is decided
     }
@@ -134,7 +135,8 @@ public sealed class FromDocketTests
     [Fact]
     public void A_calendar_that_is_moved_decides_nothing_that_was_recommended_since_and_that_goes_back()
     {
-        var moved = Calendar.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended)).Do(Chair, new MeetingCommand.CallItem(1)).Do(Ana, Moves(Ana, MotionKind.Main));
+        var moved = Calendar.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended))
+            .Do(Chair, new MeetingCommand.CallItem(2)).Do(Ana, Moves(Ana, MotionKind.Main));
         var adopted = Carried(moved, TheRule, Places);
 
         Assert.Equal([2], adopted.Log.Select(recorded => recorded.Event).OfType<MeetingEvent.Resolved>().SelectMany(told => told.On).Select(on => on.Item));

@@ -20,6 +20,7 @@ public static class RecordChecks
     [
         .. changed.SelectMany(meeting => Minutes(league.Model, meeting)),
         .. changed.SelectMany(Floor),
+        .. Calendars(league.Model),
         .. changed.SelectMany(meeting => Trail(league, meeting)),
         .. changed.SelectMany(meeting => Results(league, meeting)),
         .. league.Subjects.SelectMany(bill => Bill(league, bill)),
@@ -36,6 +37,13 @@ public static class RecordChecks
         if (expected != found)
             yield return new("The minutes have other results", $"{meeting.Meeting} voted {expected}. Its minutes say {found}.");
     }
+
+    private static IEnumerable<Fault> Calendars(LeagueModel model) =>
+        from vote in model.Votes
+        where vote is { Passed: true, Motion.Covers.IsEmpty: false }
+        from matter in vote.Matters
+        where matter is { Bill: not null, Words: null }
+        select new Fault("A calendar adopts an item that recommends nothing", $"{matter.Item.Text.Title} was adopted by {vote}.");
 
     private static IEnumerable<Fault> Floor(MeetingView meeting)
     {

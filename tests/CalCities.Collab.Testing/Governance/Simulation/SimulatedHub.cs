@@ -42,6 +42,13 @@ public sealed class SimulatedHub(Func<StreamId, Fact?> outside)
         return refusal;
     }
 
+    /// <summary>Puts an event into the log as an earlier release recorded it. No rule decides it, and no policy follows it.</summary>
+    public void Store(StreamId to, object happened, Actor by)
+    {
+        var id = new CommandId(FormattableString.Invariant($"command-{position}"));
+        streams[to].Append(new(to, streams[to].Log.Count + 1, ++position, id, 0, by.NameInLog, Now, happened));
+    }
+
     public void WaitUntil(DateTimeOffset time)
     {
         foreach (var (key, deadline) in due.Where(one => one.Value.At <= time).OrderBy(one => one.Value.At).ToList())

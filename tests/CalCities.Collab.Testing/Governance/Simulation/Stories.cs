@@ -7,7 +7,7 @@ public enum Deed
 {
     Schedule, WriteItem, Post, Cancel, Table, Remove, ReviseAgenda, ChangeRoster, SendMotion, SubmitResolution, WithdrawResolution,
     SendView, Decide, Move, Amend, Refer, Postpone, Reconsider, Void, Correct, HearPublic, MoveOn, Adjourn, EnterFromPaper, Publish,
-    WritePolicy,
+    WritePolicy, Review, MakeConsent, StoreOldConsent,
 }
 
 /// <summary>Body is a place in <see cref="League.Bodies"/>. Which and How choose among whatever is possible at that moment.</summary>
@@ -26,7 +26,7 @@ public static class Stories
     [
         .. Enum.GetValues<Deed>().Except([Deed.WritePolicy]),
         Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.Decide, Deed.WriteItem, Deed.WriteItem,
-        Deed.Reconsider, Deed.Correct, Deed.Amend, Deed.Postpone, Deed.Post,
+        Deed.Reconsider, Deed.Correct, Deed.Amend, Deed.Postpone, Deed.Post, Deed.MakeConsent, Deed.MakeConsent,
     ];
 
     /// <summary>Empty if no story has a fault.</summary>
@@ -70,6 +70,7 @@ public static class Stories
         .. from turn in Of(seed).Chunk(Length / 4).Index()
            from step in turn.Item.Take(2).Select(first => first with { Deed = Deed.WritePolicy }).Concat(turn.Item)
            let isOther = step.Deed is Deed.WriteItem or Deed.SendMotion or Deed.SubmitResolution or Deed.SendView or Deed.Publish
+               or Deed.Review or Deed.StoreOldConsent
            select step with { Body = turn.Index % 2, Deed = isOther ? Deed.Decide : step.Deed },
     ];
 

@@ -17,8 +17,8 @@ public sealed class AgendaChangesTests
 
     [Fact]
     public void Of_an_item_that_reads_otherwise_the_words_that_changed_are_told() =>
-        Assert.Equal(["Changed: 1. The air of ~the valley~ · ~Action~ | 1. The air of +all cities+ · +Consent+"],
-            Between([Air], [Air with { Text = Air.Text with { Title = "The air of all cities", Kind = ItemKind.Consent } }]));
+        Assert.Equal(["Changed: 1. The air of ~the valley~ · ~Action~ | 1. The air of +all cities+ · +Informational+"],
+            Between([Air], [Air with { Text = Air.Text with { Title = "The air of all cities", Kind = ItemKind.Informational } }]));
 
     [Fact]
     public void A_paper_a_recommendation_and_a_bill_are_part_of_what_an_item_says()

@@ -8,7 +8,7 @@ internal static class FloorDecider
     public static Decision<MeetingEvent> Decide(MeetingContext context, MeetingCommand command) => command switch
     {
         _ when context.Meeting.HasEnded => MeetingRefusals.HasEnded,
-        MeetingCommand.OpenRoll c => RollRules.OpenRoll(context, c),
+        MeetingCommand.OpenRoll c => ConsentItems.AtBeginning(context, RollRules.OpenRoll(context, c)),
         _ when context.Meeting is Meeting.Planned => MeetingRefusals.NotSitting,
         MeetingCommand.CloseRoll => RollRules.CloseRoll(context),
         MeetingCommand.CheckIn c => AttendanceRules.CheckIn(context, c),

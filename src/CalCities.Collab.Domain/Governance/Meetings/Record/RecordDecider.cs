@@ -21,7 +21,7 @@ internal static class RecordDecider
         MeetingCommand.DropCorrection c => CorrectionRules.Drop(context, c),
         MeetingCommand.DisputeEntry c => DisputeRules.Raise(context, c),
         MeetingCommand.SendStatements => StatementRights.Send.Otherwise,
-        MeetingCommand.BeginLateRecord c => LateRecordRules.Begin(context, c),
+        MeetingCommand.BeginLateRecord c => ConsentItems.AtBeginning(context, LateRecordRules.Begin(context, c)),
         MeetingCommand.ListLateAttendance c => LateRecordRules.ListAttendance(context, c),
         MeetingCommand.EnterLateItem c => LateRecordRules.EnterItem(context, c),
         MeetingCommand.RemoveLateItem c => LateRecordRules.RemoveItem(context, c),

@@ -27,6 +27,8 @@ internal static class MotionRules
             return MeetingRefusals.CalendarAsItIs;
         if (movesCalendar && !OperativeWords.MeanTheWholeCalendar(c.Words.Text, covers.Select(context.Plan.NumberOf)))
             return OperativeWords.CalendarWithException;
+        if (ConsentItems.ValidateCalendar(context, covers) is { } recommendsNothing)
+            return recommendsNothing;
         if (JoinedItems.For(context, c) is not { } alsoOn)
             return JoinedItems.NotAlike;
         var (onResolution, notMoved) = c.Words.Resolution is { } asked ? ResolutionMotionRules.Worded(context, c.Kind, asked) : default;

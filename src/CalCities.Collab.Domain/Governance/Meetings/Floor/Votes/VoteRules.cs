@@ -36,6 +36,8 @@ internal static class VoteRules
             return CorrectionRefusals.ApprovedBeforeHeld;
         if (!isOnPaper && DisputeRules.ValidateApproving(context, motion) is { } unheard)
             return unheard;
+        if (ConsentItems.ValidateCalendar(context, motion.Covers) is { } recommendsNothing)
+            return recommendsNothing;
 
         var rule = Parliamentarian.RuleOf(session, motion.Kind);
         if (c.Needs is not null && c.Needs != (Parliamentarian.ForBylaws(session) ?? BallotMeasureRule.Needed(session)))
@@ -76,6 +78,8 @@ internal static class VoteRules
         if (CandidateVoteRules.ValidateClosing(context, vote, why) is { } refusal)
             return refusal;
         var (session, isAdopted) = (context.Session, why.Outcome == VoteOutcome.Adopted);
+        if (isAdopted && ConsentItems.ValidateCalendar(context, session.Top!.Covers) is { } recommendsNothing)
+            return recommendsNothing;
         var closed = isAdopted ? Adoption(context, vote, why) : new(vote.Vote, why);
         var follows = isAdopted ? CarriedOut(context) : [];
         return Decision<MeetingEvent>.Accept([closed, .. Consequences(context, VotesFold.Closed(session, closed), vote.Vote), .. follows]);

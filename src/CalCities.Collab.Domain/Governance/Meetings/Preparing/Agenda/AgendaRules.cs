@@ -18,7 +18,12 @@ internal static class AgendaRules
         if (ValidateAgreement(c.Item) is { } inDoubt)
             return inDoubt;
         var written = c.Item with { Print = null, Referral = null, Proposed = null, Files = null, Resolution = null };
-        return Add(context.Plan, written, source: null, context.Byline, context.Decision);
+        var decision = Add(context.Plan, written, source: null, context.Byline, context.Decision);
+        if (decision.Events is not [MeetingEvent.ItemAdded added])
+            return decision;
+        if (ConsentItems.AsWritten(context, added.Item) is not { } item)
+            return ConsentItems.NeedsRecommendation;
+        return added with { Item = item };
     }
 
     public static Decision<MeetingEvent> ChangeItem(MeetingContext context, MeetingCommand.ChangeItem c)
@@ -59,7 +64,9 @@ internal static class AgendaRules
             Presenter = c.To.Presenter is null ? was.Text.Presenter : now.Text.Presenter,
             Time = c.To.Time is null ? was.Text.Time : now.Text.Time,
         };
-        return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, context.Byline);
+        if (ConsentItems.AsWritten(context, now with { Source = was.Source, Text = text }) is not { } changed)
+            return ConsentItems.NeedsRecommendation;
+        return new MeetingEvent.ItemChanged(changed, context.Byline);
     }
 
     public static Decision<MeetingEvent> MoveItem(MeetingContext context, MeetingCommand.MoveItem c)
@@ -122,7 +129,7 @@ internal static class AgendaRules
                where profile is not null && MeetingRights.MayPreside(officer, profile, plan.Group, null)
                select Byline.Of(profile, plan.Group),
         ];
-        ImmutableArray<AgendaItem> items = [.. plan.Items.Select(item => WithAdvice(item, context.Decision))];
+        ImmutableArray<AgendaItem> items = [.. plan.Items.Select(item => AsPosted(context, item))];
         var posted = new MeetingEvent.AgendaPosted(plan.Revision + 1, items, isInTime, context.Byline)
         {
             Group = plan.Group,
@@ -133,12 +140,11 @@ internal static class AgendaRules
         return Decision<MeetingEvent>.Accept([.. advised, posted]);
     }
 
-    private static AgendaItem WithAdvice(AgendaItem item, DecisionContext context)
+    private static AgendaItem AsPosted(MeetingContext context, AgendaItem item)
     {
-        if (item.Text is not { PublishesAdvice: true, Recommends: null, Bill: { } bill }
-            || context.GetFact<DecisionsFact>(PositionId.Of(bill).Stream)?.Advice is not { } advice)
-            return item;
-        return item with { Text = item.Text with { Recommends = advice, PublishesAdvice = false } };
+        if (item.Text is { PublishesAdvice: true, Recommends: null } && ConsentItems.AdviceOn(item, context.Decision) is { } advice)
+            return item with { Text = item.Text with { Recommends = advice, PublishesAdvice = false } };
+        return ConsentItems.MayLeaveCalendar(context.Meeting.ItsSession, item.Item) ? ConsentItems.OffCalendarIfLacking(item) : item;
     }
 
     /// <summary>One more item, from a person or from the docket.</summary>

@@ -105,7 +105,11 @@ internal static class DocketItemRules
             text = text with { Recommends = null, Print = null };
         if (text == there.Text)
             return Decision<MeetingEvent>.Accept();
-        return new MeetingEvent.ItemChanged(there with { Text = text }, ByTheHub);
+        // Before the meeting it keeps its place on the consent calendar, since the recommendation may come back.
+        var revised = there with { Text = text };
+        if (session is not null && ConsentItems.MayLeaveCalendar(session, there.Item))
+            revised = ConsentItems.OffCalendarIfLacking(revised);
+        return new MeetingEvent.ItemChanged(revised, ByTheHub);
     }
 
     /// <summary>A resolution that no longer comes here leaves the agenda. Once the body has begun on it, it stays as it is.</summary>
@@ -133,7 +137,7 @@ internal static class DocketItemRules
     private static bool HasDecidedOn(MeetingPlan plan, Session session, BillId? bill) => session.Power == GroupPower.Decides
         && Resolutions.Of(plan, session).Any(known => known.On.Bill == bill && known.On.Standing == ResolutionStatus.Adopted);
 
-    /// <summary>Its calendar was adopted when nothing was recommended on its bill: so nothing was decided on that.</summary>
+    /// <summary>An earlier release let a calendar be adopted with nothing recommended on this bill, which decided nothing on it.</summary>
     private static bool IsPassedOver(Session session, AgendaItem item) =>
         item.Text is { Bill: not null, Recommends: null } && !Decisions.IsDecided(session, item.Item)
         && session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Motion.Covers.Contains(item.Item));

@@ -42,7 +42,7 @@ public static class RecurringItems
 
             var reason = WhyNotCopied(last, item) ?? DealtWithSince(last, earlier, item);
             if (reason is null)
-                items.Add(item.Text with { Attachments = [], Files = null, Print = null });
+                items.Add(ConsentItems.OffCalendarIfLacking(item).Text with { Attachments = [], Files = null, Print = null });
             else
                 leftOut.Add($"“{item.Text.Title}” {reason}.");
             if (reason is not null || item.Text.Bill is not null)

@@ -92,6 +92,8 @@ internal static class AgendaPaper
             yield return Plain(MeetingWords.Of(referral));
         if (item.Text.Recommends is { } words)
             yield return Labeled(MeetingWords.WhoRecommends(item, staff: "Staff recommends"), words.InWords());
+        if (MeetingWords.OnConsent(item) is { } effect)
+            yield return Plain(effect);
         if (item.Text.Recommends?.Policy is { Action: PolicyAction.Amend } amended)
             yield return Labeled("In place of", amended.Was);
         foreach (var motion in item.Text.Motions())

@@ -48,7 +48,7 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     /// What staff advise on an item that recommends nothing itself: their latest words until it is posted, and then those of that time.
     /// </summary>
     public MotionWords? AdviceOn(MeetingPlan plan, AgendaItem item) =>
-        item.Text is { Kind: ItemKind.Action, Recommends: null } ? AdviceUntil(item, PostedAt(plan, item)) : null;
+        item.Text is { Kind: ItemKind.Action or ItemKind.Consent, Recommends: null } ? AdviceUntil(item, PostedAt(plan, item)) : null;
 
     /// <summary>What staff have recommended instead since the item was posted.</summary>
     public MotionWords? LaterAdviceOn(MeetingPlan plan, AgendaItem item) =>

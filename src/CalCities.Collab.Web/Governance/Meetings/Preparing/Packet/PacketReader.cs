@@ -39,8 +39,11 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         foreach (var item in plan.Items)
         {
             var read = await Read(item, plan.NumberOf(item.Item), sources, cancel);
-            if (posted is not null && posted.Published.All(known => known.Item != item.Item))
+            var asPosted = posted?.Published.FirstOrDefault(known => known.Item == item.Item);
+            if (posted is not null && asPosted is null)
                 items.Add(read with { Lines = read.Lines.Add("This item is not on the posted agenda.") });
+            else if (asPosted?.Text.Recommends is { } earlier && earlier.InWords() != item.Text.Recommends?.InWords())
+                items.Add(read with { Lines = read.Lines.Add("The recommendation on the posted agenda no longer applies.") });
             else if (HasMore(read))
                 items.Add(read);
         }
@@ -97,7 +100,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         List<PacketSection> sections = [];
         if (item.Text.Bill is { } bill && await Summary(bill, item.BillNumber, sources.Viewer, cancel) is { } summary)
             sections.Add(summary);
-        if (item.Text.Bill is { } analyzed && await Analysis(analyzed, sources.Viewer, cancel) is { } analysis)
+        if (await Analysis(item, sources.Viewer, cancel) is { } analysis)
             sections.Add(analysis);
         sections.AddRange(reports.Select(report => new PacketSection($"Report of {report.GroupName}", [report.Action, report.Tally])));
         sections.AddRange(Debates(item, sources.Debates));
@@ -141,11 +144,20 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         return (await MinutesPaper.Of(view, topics, viewer, cancel)).Paper;
     }
 
-    /// <summary>Staff's latest advice on the bill, which only members read.</summary>
-    private async Task<PacketSection?> Analysis(BillId id, Viewer? viewer, CancellationToken cancel)
+    /// <summary>Staff's latest advice on the bill, which only members read. It never competes with the item's own.</summary>
+    private async Task<PacketSection?> Analysis(AgendaItem item, Viewer? viewer, CancellationToken cancel)
     {
-        if (viewer is null || (await topics.Read(PositionId.Of(id), viewer, cancel)).View?.Advice is not { Note.Length: > 0 } advice)
+        if (viewer is null || item.Text.Bill is not { } id)
             return null;
+        if ((await topics.Read(PositionId.Of(id), viewer, cancel)).View?.Advice is not { Note.Length: > 0 } advice)
+            return null;
+        var own = item.IsWrittenByStaff() ? item.Text.Recommends : null;
+        if (own is not null && (own.Position != advice.Words.Position || own.Condition != advice.Words.Condition))
+        {
+            return new("Staff analysis",
+                [$"The analysis of {California.Date(advice.At)} doesn’t match this item, so it is left out. It is on the bill’s page."]);
+        }
+
         var isCurrent = FreshnessOf.Print(advice.Print, (await topics.ReadAs(id, who: null, cancel)).Prints) == Freshness.Fresh;
         return new("Staff analysis",
         [
