@@ -38,6 +38,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         {
             (_, MeetingCommand.ApproveMinutes c) => MinutesRules.ApproveMinutes(state, c, context),
             (_, MeetingCommand.StoreMinutes c) => MinutesRules.StoreMinutes(state, c, context),
+            (var actor, MeetingCommand.DropErasedFile c) => FileRules.DropErased(state, c.File, actor),
             (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, context),
             (var actor, MeetingCommand.ReportElection c) =>
                 Takeover.WithNews(state, CredentialRules.ReportElection(state, c, actor), context),

@@ -11,7 +11,7 @@ internal static class LetterheadFiles
     public const string WholePage = "This picture is much taller than wide, so it would print too small. Crop it to the letterhead’s top.";
 
     /// <summary>Its name holds the owner, so that nobody can put another city's letterhead on their letters by its hash.</summary>
-    public static FileKind KindOf(CityId owner) => new($"letterhead-of-{owner}");
+    public static FileKind KindOf(CityId owner) => new(UploadKey.LetterheadKind(owner.Value));
 
     public static string AddressOf(CityId owner, string hash) => $"/letterhead/{owner}/{hash}";
 
@@ -29,7 +29,11 @@ internal static class LetterheadFiles
 
     public static void MapLetterheads(this WebApplication app) =>
         app.MapGet("/letterhead/{city}/{hash}", async (FileStore files, string city, string hash, CancellationToken cancel) =>
-            new StationeryId(city).Stream.IsWellFormed() && await files.Read(KindOf(new(city)), hash, cancel) is { } picture
-                ? Results.File(picture, "image/jpeg")
-                : Results.NotFound());
+        {
+            if (!new StationeryId(city).Stream.IsWellFormed())
+                return Results.NotFound();
+            if (await files.Read(KindOf(new(city)), hash, cancel) is not { } picture)
+                return await Pictures.InPlaceOf(files, KindOf(new(city)), hash, cancel);
+            return Results.File(picture, "image/jpeg");
+        });
 }

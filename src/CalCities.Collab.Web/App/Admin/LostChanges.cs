@@ -1,5 +1,6 @@
 using System.Text.Json;
 using CalCities.Collab.Backups;
+using CalCities.Collab.StoredFiles;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Admin;
@@ -13,8 +14,9 @@ internal static class LostChanges
     private static readonly BackupOccasion Suspension = new("member", typeof(MemberEvent.Suspended));
     private static readonly BackupOccasion Withholding = new("thread", typeof(ThreadEvent.TextWithheld));
     private static readonly BackupOccasion Erasure = new("thread", typeof(ThreadEvent.FileErased));
+    private static readonly BackupOccasion UploadErasure = new(StoredFilesId.StreamType, typeof(StoredFileEvent.Erased));
 
-    public static ImmutableArray<BackupOccasion> Occasions { get; } = [Suspension, Withholding, Erasure];
+    public static ImmutableArray<BackupOccasion> Occasions { get; } = [Suspension, Withholding, Erasure, UploadErasure];
 
     /// <summary>Finds those after this time in the folder's newest backup, and notes them in the audit. Returns a line for each.</summary>
     public static async Task<IReadOnlyList<string>> Note(
@@ -38,6 +40,8 @@ internal static class LostChanges
             return $"the account of {await restored.EmailOf(key, cancel) ?? key} was suspended.";
         if (change.Kind == Withholding.Kind)
             return $"the post at /threads/{key}#post-{Read<ThreadEvent.TextWithheld>(change).Post.Value} was withheld.";
+        if (change.Kind == UploadErasure.Kind)
+            return $"the file at {Read<StoredFileEvent.Erased>(change).File.Address()} was erased.";
         return $"a file of the post at /threads/{key}#post-{Read<ThreadEvent.FileErased>(change).Post.Value} was erased.";
     }
 

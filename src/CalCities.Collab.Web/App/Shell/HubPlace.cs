@@ -107,6 +107,10 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Staff, "Import positions", "/admin/positions/import", "From a spreadsheet") { IsFor = IsStaff },
         new(PlaceKind.Staff, "Rosters", "/admin/rosters", "People and seats") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Public pages and applications", "/admin/front", "News, library and filings") { IsFor = IsStaff },
+        new(PlaceKind.Staff, "Erase a file", "/files", "An upload that should never have been made")
+        {
+            IsFor = StoredFiles.StoredFileRights.MayConfirm,
+        },
         new(PlaceKind.Staff, "Weekly email", "/admin/week", "Add a paragraph and preview it") { IsFor = IsStaff },
         new(PlaceKind.Staff, "The league’s year", "/admin/year", "Wins and losses, every city’s figures, and the archive")
         {

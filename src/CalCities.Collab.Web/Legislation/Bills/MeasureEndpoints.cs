@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 /// <summary>Analyses, and texts of measures that staff enter, as files to download.</summary>
 internal static class MeasureEndpoints
 {
-    public static readonly FileKind TextKind = new("measure-text") { HasLegacyFiles = true };
+    public static readonly FileKind TextKind = new(UploadKey.MeasureTextKind) { HasLegacyFiles = true };
 
     /// <summary>What opens on any computer and runs nothing by itself; what it is served as.</summary>
     private static readonly Dictionary<string, (FileFormat? Format, byte[] Begins)> Formats = new(StringComparer.OrdinalIgnoreCase)
@@ -36,9 +36,10 @@ internal static class MeasureEndpoints
             var viewer = await http.Viewer();
             var seen = await topics.Read(new BillId(bill), viewer, http.RequestAborted);
             // The right to read comes from the measure, so only a file that it names is served.
-            if (seen.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is not { } named
-                || await files.Open(TextKind, named.Hash, http.RequestAborted) is not { } stored)
+            if (seen.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is not { } named)
                 return Results.NotFound();
+            if (await files.Open(TextKind, named.Hash, http.RequestAborted) is not { } stored)
+                return await files.WhyMissing(TextKind, named.Hash, http.RequestAborted);
             if (FormatOf(named.Name) is { } format)
                 return await stored.AsDownload(http, format, named.Name, mayReplace: viewer is { Profile.Duty: Duty.Staff });
             var type = Formats.ContainsKey(Path.GetExtension(named.Name)) ? "text/plain; charset=utf-8" : "application/octet-stream";

@@ -113,6 +113,8 @@ public sealed partial class WritePage
             RefuseField(nameof(form.Shows), "Say what the picture shows, for people who can’t see it, and choose the file again.");
         else if (await Uploads.Read(form.Picture, Http.RequestAborted) is not { } file || Pictures.ForTheWeb(file) is not { } small)
             RefuseField(nameof(form.Picture), Pictures.Wanted);
+        else if (await Files.ValidateNotTakenDown(Pictures.Kind, small, Http.RequestAborted) is { } takenDown)
+            RefuseField(nameof(form.Picture), takenDown.Sentence);
         else
         {
             var address = ArticleText.AddressOfPicture(await Files.Save(Pictures.Kind, small, Http.RequestAborted));

@@ -36,7 +36,7 @@ internal static class BriefingFiles
         if ((await reception.Look(new(id), who: null)).Plan?.Cover != hash)
             return Results.NotFound();
         if (await files.Read(Pictures.Kind, hash, http.RequestAborted) is not { } content || !Pictures.IsOne(content))
-            return Results.NotFound();
+            return await Pictures.InPlaceOf(files, Pictures.Kind, hash, http.RequestAborted);
         http.Response.Headers.CacheControl = "public, max-age=3600";
         return Results.File(content, "image/webp");
     }

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Filings;
 /// <summary>The league's filings, and their PDF files, for anyone.</summary>
 internal static class FilingFiles
 {
-    public static readonly FileKind Kind = new("filing") { HasLegacyFiles = true };
+    public static readonly FileKind Kind = new(UploadKey.FilingKind) { HasLegacyFiles = true };
 
     public static void MapFilings(this WebApplication app) =>
         app.MapGet("/fppc/{number}.pdf", async (HttpContext http, int number, LiveTopics topics, FileStore files) =>
@@ -16,7 +16,7 @@ internal static class FilingFiles
             if ((await topics.Filings()).Find(number) is not { Filing: var filing })
                 return Results.NotFound();
             if (await files.Open(Kind, filing.File, http.RequestAborted) is not { } file || !IsPdf(file.Start.Span))
-                return Results.NotFound();
+                return await files.WhyMissing(Kind, filing.File, http.RequestAborted);
             var name = FormattableString.Invariant($"{Slug.Of(filing.Form)}-{filing.Filed:o}.pdf");
             return await file.AsDownload(http, FileFormat.Pdf, name, mayReplace: await http.Viewer() is { Profile.Duty: Duty.Staff });
         });

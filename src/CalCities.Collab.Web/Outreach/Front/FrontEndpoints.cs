@@ -37,7 +37,7 @@ internal static class FrontEndpoints
         if (!isPublic && !ArticleRights.MayWrite(await Presence.ViewerOf(grains, http.User)))
             return Results.NotFound();
         if (await files.Read(Pictures.Kind, hash, http.RequestAborted) is not { } content || !Pictures.IsOne(content))
-            return Results.NotFound();
+            return await Pictures.InPlaceOf(files, Pictures.Kind, hash, http.RequestAborted);
         http.Response.Headers.CacheControl = isPublic ? "public, max-age=3600" : "no-store";
         return Results.File(content, "image/webp");
     }

@@ -19,13 +19,27 @@ internal static class Pictures
     /// <summary>Seven inches at 300 dots.</summary>
     private const int MaxPrinted = 2_100;
 
+    /// <summary>A strip, like a cover or a letterhead.</summary>
+    private const int BlankWidth = 600, BlankHeight = 200;
+
     /// <summary>A phone's largest; unpacked it takes 200 MB.</summary>
     private const long MaxPixels = 51_000_000;
 
-    public static FileKind Kind { get; } = new("picture") { HasLegacyFiles = true };
+    public static FileKind Kind { get; } = new(UploadKey.PictureKind) { HasLegacyFiles = true };
 
     /// <summary>Whether <see cref="ForTheWeb"/> could have made it. Files of earlier releases have no kind that would say so.</summary>
     public static bool IsOne(ReadOnlySpan<byte> content) => content.Length > 12 && content[8..].StartsWith("WEBP"u8);
+
+    /// <summary>A picture that is taken down becomes a blank one, so that no page which shows it has a broken image.</summary>
+    public static async Task<IResult> InPlaceOf(FileStore files, FileKind kind, string hash, CancellationToken cancel)
+    {
+        if (await files.TakedownOf(kind, hash, cancel) is null)
+            return Results.NotFound();
+        using var blank = new SKBitmap(BlankWidth, BlankHeight);
+        blank.Erase(SKColors.LightGray);
+        using var written = blank.Encode(SKEncodedImageFormat.Png, quality: 100);
+        return Results.File(written.ToArray(), "image/png");
+    }
 
     /// <summary>As WebP; null for what is not <see cref="Wanted"/>.</summary>
     public static byte[]? ForTheWeb(byte[] file) =>

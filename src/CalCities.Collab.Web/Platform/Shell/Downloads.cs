@@ -38,6 +38,16 @@ internal static class Downloads
         return Results.File(Photos.WithoutPlace(format, await Read(file, http.RequestAborted)), FileFormats.ContentType(format), name);
     }
 
+    /// <summary>The answer for a file that the reader may see, and that the store doesn't hand out.</summary>
+    public static async Task<IResult> WhyMissing(this FileStore files, FileKind kind, string hash, CancellationToken cancel)
+    {
+        var takedown = await files.TakedownOf(kind, hash, cancel);
+        return takedown?.AsRefusal() ?? Results.NotFound();
+    }
+
+    public static IResult AsRefusal(this Takedown takedown) =>
+        new RefusalResult($"This file was {takedown.InWords()}.", StatusCodes.Status404NotFound);
+
     private static async Task<Findings?> Examine(StoredFile file, FileFormat format)
     {
         var content = await Read(file, CancellationToken.None);

@@ -13,6 +13,9 @@ internal static class FileFormatRefusals
     public static readonly Refusal Heic = new("Heic", "It is a HEIC photo, which many computers can’t open. Export it as JPEG.");
     public static readonly Refusal Damaged = new("Damaged", "It is damaged or incomplete. Open it and save it again.");
 
+    public static Refusal TakenDown(Kernel.Files.Takedown takedown) =>
+        new("TakenDown", $"This very file was {takedown.InWords()}. Choose a corrected one.");
+
     public static Refusal TooLarge(long bytes, long limit) => new("TooLarge",
         $"It is {FileFormats.SizeOf(bytes)}, and the limit is {Uploads.SizeOf(limit)}. Choose a smaller file, or link to it.");
 }

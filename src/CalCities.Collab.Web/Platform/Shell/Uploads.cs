@@ -27,6 +27,13 @@ internal static class Uploads
         return await files.Save(kind, content, cancel);
     }
 
+    /// <summary>The store doesn't take an erased file back, so ask before a command names one.</summary>
+    public static async Task<Refusal?> ValidateNotTakenDown(this FileStore files, FileKind kind, byte[] content, CancellationToken cancel)
+    {
+        var takedown = await files.TakedownOf(kind, HiddenContent.HashOf(content), cancel);
+        return takedown is null ? null : FileFormatRefusals.TakenDown(takedown);
+    }
+
     /// <summary>A whole file, for code that parses it. Null where none was chosen, or it is empty or too large.</summary>
     public static async Task<byte[]?> Read(IFormFile? file, CancellationToken cancel) =>
         file is { Length: > 0 and <= FileKind.DefaultMaxBytes } ? await Read(file, file.Length, cancel) : null;

@@ -1,9 +1,12 @@
 using System.IO.Compression;
+using System.Security.Cryptography;
 using System.Text;
 using CalCities.Collab.Backups;
+using CalCities.Collab.Filings;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
+using CalCities.Collab.StoredFiles;
 using CalCities.Collab.Testing;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
@@ -65,6 +68,7 @@ public sealed class ErasureTests
             Assert.Empty(await TablesWith(hub, InEmail));
             Assert.Equal(["events"], await TablesWith(hub, InPost));
             Assert.Equal(["events"], await TablesWith(hub, "memo.pdf"));
+            await ErasesFilings(hub, staff);
 
             async Task Send(MemberId by, ThreadCommand command)
             {
@@ -81,6 +85,38 @@ public sealed class ErasureTests
             Assert.Equal(0, zip.GetEntry("file_pieces.tsv")!.Length);
         File.Delete(backup);
         Assert.Null((await keeper.Verify(Cancel)).FirstFault);
+    }
+
+    /// <summary>One is in the file store, and one in the table of the earliest releases.</summary>
+    private static async Task ErasesFilings(TestHub hub, MemberId staff)
+    {
+        var (files, kind) = (hub.Services.GetRequiredService<FileStore>(), new FileKind(UploadKey.FilingKind) { HasLegacyFiles = true });
+        var clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
+        byte[] recent = Encoding.ASCII.GetBytes($"%PDF {InFile}"), early = Encoding.ASCII.GetBytes($"%PDF {InFile}, long ago");
+        string[] hashes = [await files.Save(kind, recent, Cancel), Convert.ToHexStringLower(SHA256.HashData(early))];
+        await hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) =>
+            connection.ExecuteAsync("insert into texts (hash, body) values (@hash, @early)", new { hash = hashes[1], early }, transaction),
+            Cancel);
+
+        foreach (var (number, hash) in hashes.Index())
+        {
+            var filing = new Filing("Form 460", new(2024, 1, 1), new(2024, 6, 30), new(2024, 7, 31), null, hash);
+            await Send(staff, FilingsId.League, new FilingCommand.Post(filing));
+            Assert.NotNull(await files.Read(kind, hash, Cancel));
+            await Send(staff, StoredFilesId.League, new StoredFileCommand.RequestErasure(new(kind.Name, hash), "An address"));
+            Assert.Null(await files.Read(kind, hash, Cancel));
+            await Send(clerk, StoredFilesId.League, new StoredFileCommand.ConfirmErasure(number + 1, []));
+        }
+
+        await files.Save(kind, recent, Cancel);
+        Assert.Empty(await TablesWith(hub, InFile));
+
+        async Task Send<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
+            where TCommand : class, ICommand
+        {
+            Assert.IsType<Outcome.Recorded>(await hub.Dispatcher.Execute(by, to, new(Guid.NewGuid().ToString("N")), command, Cancel));
+            await hub.CaughtUp();
+        }
     }
 
     private static Task<List<string>> TablesWith(TestHub hub, string phrase)

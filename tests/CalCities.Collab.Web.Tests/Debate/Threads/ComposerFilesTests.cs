@@ -69,6 +69,21 @@ public sealed class ComposerFilesTests(OneHub shared) : PagesOnAHub(shared), ICl
     }
 
     [Fact]
+    public async Task A_file_with_tracked_changes_is_attached_only_if_she_says_so_and_the_post_waits_for_her_answer()
+    {
+        var box = await Open();
+        await Choose(box, new Chosen("draft.docx", SomeOfficeFiles.Redline()), new Chosen("ours.docx", SomeOfficeFiles.Redline("can")));
+        Assert.Equal("First say whether to attach “draft.docx”. Then press Post again.", await Post(box));
+        Assert.Empty(Attached);
+
+        await box.InvokeAsync(() => box.Find("[aria-label='Attach draft.docx?'] button").ClickAsync());
+        await box.InvokeAsync(() => box.Find("[aria-label='Attach ours.docx?'] button + button").ClickAsync());
+
+        Assert.Null(await Post(box));
+        Assert.Equal("ours.docx", Assert.Single(Assert.Single(sent).Attachments!.Value).Name);
+    }
+
+    [Fact]
     public async Task A_table_is_taken_and_a_photo_is_stored_without_its_place()
     {
         var (box, photo) = (await Open(), SomePhotos.Jpeg());

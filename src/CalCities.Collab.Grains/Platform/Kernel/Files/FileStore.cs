@@ -52,11 +52,11 @@ public sealed class FileStore(IHubDatabase database, TimeProvider clock, ILogger
     public async Task<string> Save(FileKind kind, byte[] content, CancellationToken cancel = default) =>
         (await SaveAll(kind, [content], cancel))[0];
 
-    /// <summary>Finds a file to stream. Null if this kind has none with that hash.</summary>
+    /// <summary>Finds a file to stream. Null if this kind has none with that hash, and if it is taken down.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public async Task<StoredFile?> Open(FileKind kind, string hash, CancellationToken cancel = default)
     {
-        if (!IsHash(hash))
+        if (!IsHash(hash) || await TakedownOf(kind, hash, cancel) is not null)
             return null;
         var found = await database.Read(
             connection => connection.QuerySingleOrDefaultAsync<(string Id, long Length)?>(
@@ -70,6 +70,10 @@ public sealed class FileStore(IHubDatabase database, TimeProvider clock, ILogger
             connection => connection.ExecuteScalarAsync<byte[]?>("select body from texts where hash = @hash", new { hash }), cancel);
         return body is null ? null : StoredFile.Legacy(hash, body);
     }
+
+    /// <summary>Null unless the file is erased, or a request to erase it waits.</summary>
+    public async Task<Takedown?> TakedownOf(FileKind kind, string hash, CancellationToken cancel = default) =>
+        UploadKey.IsErasable(kind.Name) ? await database.Read(connection => Takedown.Find(connection, kind, hash), cancel) : null;
 
     /// <summary>A whole file, for code that parses it. Null if there is none, and if it is damaged, which is logged.</summary>
     public async Task<byte[]?> Read(FileKind kind, string hash, CancellationToken cancel = default)
@@ -177,13 +181,15 @@ public sealed class FileStore(IHubDatabase database, TimeProvider clock, ILogger
         await piece.Insert(transaction, id, number);
     }
 
-    /// <summary>Makes the file readable. If its content is stored already, its pieces are left without a row, for the cleanup.</summary>
+    /// <summary>Makes the file readable. If it is stored already or was erased, its pieces are left for the cleanup.</summary>
     private async Task Finish(DbTransaction transaction, FileKind kind, NewFile file)
     {
         var connection = transaction.Connection!;
         if (file.LastNumber > 0 && await connection.ExecuteAsync("delete from files where id = @Id", new { file.Id }, transaction) == 0)
             throw new TimeoutException("The upload took so long that its first pieces were removed.");
         if (await IsLegacy(transaction, kind, file.Hash))
+            return;
+        if (await Takedown.Find(connection, kind, file.Hash, transaction) is { IsErased: true })
             return;
         var stored = await connection.ExecuteScalarAsync<string>(
             $"""

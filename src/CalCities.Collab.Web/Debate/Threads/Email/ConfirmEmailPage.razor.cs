@@ -1,4 +1,5 @@
 using CalCities.Collab.Mail;
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Threads;
@@ -29,7 +30,10 @@ public sealed partial class ConfirmEmailPage
 
     private IEnumerable<Attachment> Files => email!.Post.Attachments.Concat(email.Post.UncertainFiles);
 
-    private ConfirmInput Initial => new(TextWith([]), [.. email!.Post.Attachments.Select(file => file.Hash)], [], email.Audience, "");
+    private IEnumerable<Attachment> ChosenAtFirst =>
+        email!.Post.Attachments.Where(file => email.Post.HiddenPartsOf(file) == HiddenParts.None);
+
+    private ConfirmInput Initial => new(TextWith([]), [.. ChosenAtFirst.Select(file => file.Hash)], [], email!.Audience, "");
 
     protected override async Task Load()
     {
@@ -47,6 +51,12 @@ public sealed partial class ConfirmEmailPage
         PartKind.Changed => "the quoted text as you changed it",
         _ => "text that may or may not be yours",
     };
+
+    private string LabelOf(Attachment file)
+    {
+        var hidden = email!.Post.HiddenPartsOf(file);
+        return hidden == HiddenParts.None ? $"Attach {file.Name}" : $"Attach {file.Name} with its {hidden.InWords()}";
+    }
 
     private IEnumerable<(int Number, ReplyPart Part)> LeftOut(ConfirmInput form) => parts.Index()
         .Where(one => !one.Item.IsPosted() && one.Item.Kind != PartKind.Signature && !form.Added.Select(Number).Contains(one.Index))

@@ -1,4 +1,5 @@
 using CalCities.Collab.Mail;
+using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Threads;
@@ -59,6 +60,8 @@ internal static class EmailChecks
             yield return "It holds an earlier or forwarded email, and no words of your own above that.";
         if (!post.UncertainFiles.IsEmpty)
             yield return "The hub can’t tell whether the files belong in your post.";
+        foreach (var file in post.FileQuestions)
+            yield return $"“{file.Name}” has {file.Parts.InWords()}, which its readers would get too. It is left out unless you choose it.";
         if (mail.HasLostStrikeOuts)
             yield return "Its strike-outs were lost. Put ~~ before and after the words that you struck.";
     }

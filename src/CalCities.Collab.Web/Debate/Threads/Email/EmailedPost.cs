@@ -1,5 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Threads;
 
@@ -16,6 +17,9 @@ internal sealed record EmailedPost(
     /// <summary>Files that are attached only if its author chooses them.</summary>
     public ImmutableArray<Attachment> UncertainFiles { get; init; } = [];
 
+    /// <summary>Its files with comments or other hidden parts, by their stored hashes. Its author must choose each herself.</summary>
+    public ImmutableArray<FileQuestion> FileQuestions { get; init; } = [];
+
     /// <summary>The hashes of its signature's pictures.</summary>
     public ImmutableArray<string> LogoHashes { get; init; } = [];
 
@@ -29,6 +33,9 @@ internal sealed record EmailedPost(
     public LegacyReview? Starts { get; init; }
 
     public static PostId IdOf(string mailId) => new(StoredCopies.EmailPrefix + mailId);
+
+    public HiddenParts HiddenPartsOf(Attachment file) =>
+        FileQuestions.FirstOrDefault(question => question.Hash == file.Hash)?.Parts ?? HiddenParts.None;
 
     /// <summary>Its parts without the words of posts that were removed from the discussion, also since it came.</summary>
     public ImmutableArray<ReplyPart> PartsIn(ThreadView? view) =>

@@ -58,7 +58,12 @@ internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore
         var logos = files[FileOwner.Signature].Take(MaxFiles).ToList();
         return new(ReplyPart.Join(parts.Where(part => part.IsPosted())), attached,
             [.. logos.Where(file => !known.Contains(HashOf(file))).Select(file => file.Name)], [.. problems.Take(MaxFiles)])
-        { Parts = parts, UncertainFiles = uncertain, LogoHashes = [.. logos.Select(HashOf)] };
+        {
+            Parts = parts,
+            UncertainFiles = uncertain,
+            LogoHashes = [.. logos.Select(HashOf)],
+            FileQuestions = await QuestionsAbout(attached.Concat(uncertain), thread, author.Member),
+        };
     }
 
     /// <summary>Her own words, to give back with a refusal.</summary>
@@ -101,6 +106,20 @@ internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore
         }
 
         return [.. saved];
+    }
+
+    private async Task<ImmutableArray<FileQuestion>> QuestionsAbout(IEnumerable<Attachment> files, ThreadId thread, MemberId author)
+    {
+        List<FileQuestion> questions = [];
+        foreach (var file in files)
+        {
+            var hidden = await HiddenContent.In(
+                file.Format, file.Hash, () => store.ReadAttachment(thread, author, file, CancellationToken.None), CancellationToken.None);
+            if (hidden != HiddenParts.None)
+                questions.Add(new(file.Name, file.Hash, hidden));
+        }
+
+        return [.. questions];
     }
 
     /// <summary>A picture belongs to the text around it. Nothing tells her attachments from those of an email that she forwards.</summary>

@@ -16,6 +16,7 @@ public sealed partial class Composer
         $"{FileFormats.Wanted}. Up to {Attachment.MaxPerPost} files of {Uploads.SizeOf(Attachment.MaxBytes)} each.";
 
     private ImmutableArray<string> notAttached = [];
+    private ImmutableArray<UnansweredFile> unanswered = [];
     private string fileNews = "";
     private int uploads;
 
@@ -37,10 +38,8 @@ public sealed partial class Composer
             {
                 var name = PlainText.Line(file.Name);
                 fileNews = $"Attaching {name} …";
-                var why = await Upload(file);
-                fileNews = why is null ? $"Attached {name}." : "";
-                if (why is not null)
-                    notAttached = notAttached.Add($"“{name}” was not attached. {why}");
+                if (await Upload(file) is { } why)
+                    RefuseFile(name, why);
             }
         }
         finally
@@ -49,7 +48,13 @@ public sealed partial class Composer
         }
     }
 
-    /// <summary>Why it was not attached; null if it was.</summary>
+    private void RefuseFile(string name, string why)
+    {
+        fileNews = "";
+        notAttached = notAttached.Add($"“{name}” was not attached. {why}");
+    }
+
+    /// <summary>Why it was refused; null if it is attached, or if the writer is asked about it.</summary>
     private async Task<string?> Upload(IBrowserFile file)
     {
         if (file.Size > Attachment.MaxBytes)
@@ -69,15 +74,54 @@ public sealed partial class Composer
                 return refusal!.Sentence;
             if (await FailedRedactions.In(format.Value, content, CancellationToken.None) is { } covered)
                 return covered.Sentence;
-            var stored = await Files.SaveAttachment(Thread, Me, file.Name, format.Value, content, CancellationToken.None);
-            await (scriptStart ?? Task.CompletedTask);
-            return await CallScript("attach", Describe(stored)) ? null : NotArrived;
+            var hidden = await HiddenContent.In(format.Value, content, CancellationToken.None);
+            if (hidden == HiddenParts.None)
+                return await AddToDraft(file.Name, format.Value, content);
+            var hash = await Files.Save(UnansweredFile.KindOf(Me), content, CancellationToken.None);
+            var asked = new UnansweredFile(new(PlainText.Line(file.Name), hash, hidden), format.Value);
+            unanswered = unanswered.RemoveAll(earlier => earlier.Question.Hash == hash).Add(asked);
+            fileNews = "";
+            return null;
         }
         catch (Exception failure) // A lost connection, an unreadable file or a full disk must not end the page on which someone writes.
         {
             Logger.LogWarning(failure, "A file could not be attached.");
             return NotArrived;
         }
+    }
+
+    /// <summary>Why it was not attached; null if it was.</summary>
+    private async Task<string?> AddToDraft(string name, FileFormat format, byte[] content)
+    {
+        var stored = await Files.SaveAttachment(Thread, Me, name, format, content, CancellationToken.None);
+        await (scriptStart ?? Task.CompletedTask);
+        if (!await CallScript("attach", Describe(stored)))
+            return NotArrived;
+        fileNews = $"Attached {PlainText.Line(name)}.";
+        return null;
+    }
+
+    private async Task AttachAsItIs(UnansweredFile file)
+    {
+        if (!unanswered.Contains(file))
+            return;
+        var content = await Files.Read(UnansweredFile.KindOf(Me), file.Question.Hash, CancellationToken.None);
+        var why = content is null ? "It waited too long. Attach it again." : await AddToDraft(file.Question.Name, file.Format, content);
+        if (why is not null)
+            RefuseFile(file.Question.Name, why);
+        await Forget(file);
+    }
+
+    private Task LeaveOut(UnansweredFile file)
+    {
+        fileNews = $"{file.Question.Name} is left out.";
+        return Forget(file);
+    }
+
+    private Task Forget(UnansweredFile file)
+    {
+        unanswered = unanswered.Remove(file);
+        return Files.Discard(UnansweredFile.KindOf(Me), file.Question.Hash);
     }
 
     /// <summary>A file as the draft in the browser holds it.</summary>
@@ -95,6 +139,8 @@ public sealed partial class Composer
     {
         if (uploads > 0)
             return "A file is still being attached. When it is listed, press Post again.";
+        if (unanswered is [var waiting, ..])
+            return $"First say whether to attach “{waiting.Question.Name}”. Then press Post again.";
         foreach (var file in draft.Attachments ?? [])
         {
             try

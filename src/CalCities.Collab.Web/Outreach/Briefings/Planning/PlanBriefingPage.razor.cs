@@ -63,9 +63,12 @@ public sealed partial class PlanBriefingPage
         var cancel = Http.RequestAborted;
         if (form.Picture is { Length: > 0 })
         {
-            if (await Uploads.Read(form.Picture, cancel) is { } file && Pictures.ForTheWeb(file) is { } small)
+            if (await Uploads.Read(form.Picture, cancel) is not { } file || Pictures.ForTheWeb(file) is not { } small)
+                RefuseField(nameof(form.Picture), Pictures.Wanted);
+            else if (await Files.ValidateNotTakenDown(Pictures.Kind, small, cancel) is { } takenDown)
+                RefuseField(nameof(form.Picture), takenDown.Sentence);
+            else
                 return form with { Cover = await Files.Save(Pictures.Kind, small, cancel), RemoveCover = false };
-            RefuseField(nameof(form.Picture), Pictures.Wanted);
             return form;
         }
         if (form.RemoveCover)

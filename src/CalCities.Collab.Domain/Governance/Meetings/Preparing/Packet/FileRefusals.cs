@@ -15,6 +15,8 @@ public static class FileRefusals
         new("BadFileName", $"Enter a name for the file, up to {FileNames.MaxLength} characters long.");
     public static readonly Refusal ReportsComeFirst = new("ReportsComeFirst",
         "Staff reports come before attachments. To move this file past the other, first change which one is a staff report.");
+    public static readonly Refusal OnlyByErasure =
+        new("OnlyByErasure", "It takes two people to erase a file. Ask for it under “Reports and attachments”.");
     public static readonly Refusal StillPublic =
         new("StillPublic", "The meeting is over, and this file is public. Make it members-only first, then remove it.");
 }

@@ -14,5 +14,8 @@ public sealed class FileRights : IRights
     public static readonly Right WithdrawByRule = new("withdrawn in a meeting that shares its item", ActorKinds.Rule,
         MeetingRefusals.OnlyPeople, "meetings.withdraw-file");
 
-    public static ImmutableArray<Right> Rows { get; } = [Attach, Withdraw, WithdrawByRule];
+    public static readonly Right DropErased =
+        new("erased by two people", ActorKinds.Rule, FileRefusals.OnlyByErasure, "meetings.drop-erased-file");
+
+    public static ImmutableArray<Right> Rows { get; } = [Attach, Withdraw, WithdrawByRule, DropErased];
 }

@@ -112,6 +112,21 @@ public static class FileRules
         return new MeetingEvent.FileWithdrawn(hash, [.. Neighbors(meeting).Distinct().OrderBy(id => id.Value, StringComparer.Ordinal)], by);
     }
 
+    /// <summary>An erased file leaves every item, and a posted agenda says that a file was withdrawn.</summary>
+    internal static Decision<MeetingEvent> DropErased(Meeting meeting, UploadKey erased, Actor actor)
+    {
+        if (FileRights.DropErased.Validate(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        if (meeting is Meeting.Unscheduled)
+            return Decision<MeetingEvent>.Accept();
+        List<MeetingEvent> events = [];
+        if (FilesEverListed(meeting.ItsPlan).Any(file => file.Key() == erased && file.IsPublic))
+            events.Add(new MeetingEvent.FileWithdrawn(erased.Hash, [], DocketItemRules.ByTheHub));
+        foreach (var item in meeting.ItsPlan.Items.Where(one => one.Text.AllFiles().Any(file => file.Key() == erased)))
+            events.Add(new MeetingEvent.FileRemoved(item.Item, erased.Hash, DocketItemRules.ByTheHub));
+        return Decision<MeetingEvent>.Accept([.. events]);
+    }
+
     /// <summary>
     /// An item as a docket brings it. A withdrawal can't follow it that way, so its files are for members until someone makes them public.
     /// </summary>

@@ -25,5 +25,8 @@ public sealed record ItemFile(MeetingId StoredIn, string Hash, string Name, File
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PdfReadability? Readability { get; init; }
 
+    /// <summary>The same on every item that has a copy of it.</summary>
+    public UploadKey Key() => new(UploadKey.ItemFileKind(StoredIn.Value, Format), Hash);
+
     public bool Has(string? hash) => string.Equals(Hash, hash, StringComparison.Ordinal);
 }

@@ -41,7 +41,33 @@ internal static class ItemFiles
     /// <inheritdoc cref="Open" />
     public static Task<byte[]?> Read(this FileStore files, ItemFile file) => files.Read(KindOf(file.StoredIn, file.Format), file.Hash);
 
+    public static Task<Takedown?> TakedownOf(this FileStore files, ItemFile file, CancellationToken cancel) =>
+        files.TakedownOf(KindOf(file.StoredIn, file.Format), file.Hash, cancel);
+
+    public static Task<HiddenParts> HiddenPartsOf(this FileStore files, ItemFile file, CancellationToken cancel) =>
+        HiddenContent.In(file.Format, file.Hash, () => files.Read(file), cancel);
+
+    /// <summary>The section that a packet has for a staff report in Word; null if the file is gone.</summary>
+    public static async Task<PacketSection?> SectionFor(this FileStore files, ItemFile report, CancellationToken cancel)
+    {
+        if (await files.Read(report) is not { } content)
+            return null;
+        return new($"Staff report: {report.Name}", WordReport.ParagraphsOf(content, await files.HiddenPartsOf(report, cancel)));
+    }
+
+    /// <summary>A line stands in place of each file that is taken down. The packet then reads differently, so it is made again.</summary>
+    public static async Task<PacketItem> WithoutTakenDown(this FileStore files, PacketItem item, CancellationToken cancel)
+    {
+        foreach (var listed in item.Files)
+        {
+            if (await files.TakedownOf(listed.File, cancel) is { } takedown)
+                item = item with { Files = item.Files.Remove(listed), Lines = item.Lines.Add($"A file was {takedown.InWords()}.") };
+        }
+
+        return item;
+    }
+
     /// <summary>A command can name any hash. With a kind for each meeting and format, it finds only what was uploaded there.</summary>
     private static FileKind KindOf(MeetingId meeting, FileFormat format) =>
-        new($"item-file/{meeting}/{FileNames.ExtensionsOf(format)[0][1..]}", ItemFile.MaxBytes);
+        new(UploadKey.ItemFileKind(meeting.Value, format), ItemFile.MaxBytes);
 }

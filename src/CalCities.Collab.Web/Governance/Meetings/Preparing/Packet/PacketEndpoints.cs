@@ -12,6 +12,7 @@ internal static class PacketEndpoints
 {
     private const string NoPacket = "Packet not found. The link may be wrong, or the agenda is not posted yet.";
     private const string NoFile = "This file is not available. If it is for members, sign in and open the link again.";
+    private const string HeldBack = "This file can’t be downloaded until the meeting’s clerk has checked it. Ask the league for a copy.";
     private const string Busy = "The hub is busy preparing other packets. Try again in a minute.";
 
     public static string AddressOf(MeetingId meeting, bool isPublic) => $"/meetings/{meeting}/packet.pdf{(isPublic ? "?for=public" : "")}";
@@ -53,8 +54,12 @@ internal static class PacketEndpoints
         var postings = plan?.Postings ?? (await PublicAgenda.Read(grains, new(id), reader: null))?.Postings ?? [];
         var onItems = (plan?.Items ?? []).SelectMany(item => item.Text.AllFiles());
         var file = onItems.Concat(PublicAgenda.FilesIn(postings)).FirstOrDefault(one => one.Has(hash));
+        if (file is not null && await files.TakedownOf(file, http.RequestAborted) is { } takedown)
+            return takedown.AsRefusal();
         if (file is null || await files.Open(file, http.RequestAborted) is not { } stored)
             return new RefusalResult(NoFile, StatusCodes.Status404NotFound);
+        if (plan is null && await files.Uncleared(topics, new(id), file, http.RequestAborted) != HiddenParts.None)
+            return new RefusalResult(HeldBack, StatusCodes.Status409Conflict);
         var mayReplace = plan is not null && await http.Viewer() is { } viewer && MeetingRights.MayManage(viewer.Profile, plan.Group);
         return await stored.AsDownload(http, file.Format, file.Name, mayReplace);
     }

@@ -5,6 +5,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
+using CalCities.Collab.StoredFiles;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Meetings;
@@ -19,6 +20,9 @@ public sealed partial class PacketPage
         + $"{PdfBinder.MaxPagesOfFile:N0} pages. The packet takes PDFs up to {PacketPress.MaxPages:N0} pages and "
         + $"{Uploads.SizeOf(PacketPress.MaxBytes)} in all, and links to every other file.");
 
+    private readonly FileQuestions questions = new();
+    private readonly Dictionary<UploadKey, HiddenParts> uncleared = [];
+    private readonly Dictionary<UploadKey, Takedown?> takedowns = [];
     private MeetingView? view;
 
     private enum FileReaders
@@ -38,7 +42,8 @@ public sealed partial class PacketPage
         On<FileForms.ChangeInput>(form => Send(new MeetingCommand.ChangeFile(form.Item, form.Hash, form.Name, form.IsReport), "saved")),
         On<FileForms.ReplaceInput>(Replace),
         On<FileForms.MoveInput>(form => Send(new MeetingCommand.MoveFile(form.Item, form.Hash, form.Before), "moved")),
-        On<FileForms.PublishInput>(form => Send(new MeetingCommand.MakeFilePublic(form.Item, form.Hash), "public")),
+        On<FileForms.PublishInput>(MakePublic),
+        On<HeldFileNote.ClearInput>(form => Send(StoredFilesId.League, Clearing(form.Hash), $"/meetings/{Id}/packet?done=cleared")),
         On<FileForms.RemoveInput>(form => Send(new MeetingCommand.RemoveFile(form.Item, form.Hash), "removed")),
         On<WithdrawFileForm.WithdrawInput>(form => Send(new MeetingCommand.WithdrawFile(form.Hash), "withdrawn")),
     ];
@@ -80,13 +85,24 @@ public sealed partial class PacketPage
         "replaced" => "The file is replaced.",
         "moved" => "The file is moved.",
         "public" => "The file will be public once the agenda is posted.",
+        "cleared" => "The public gets the file as it is.",
         "withdrawn" => "The file is no longer public.",
         "removed" => "The file is removed from its item.",
         "posted" => "The agenda is posted.",
         _ => null,
     };
 
-    protected override async Task Load() => view = MeetingId.IsPractice ? null : await MeetingFiles.Look(Topics, Http, Id);
+    protected override async Task Load()
+    {
+        view = MeetingId.IsPractice ? null : await MeetingFiles.Look(Topics, Http, Id);
+        if (view is null || !MayWithdraw)
+            return;
+        foreach (var file in Plan.Items.SelectMany(item => item.Text.AllFiles()).Concat(OnlyPosted))
+        {
+            takedowns[file.Key()] = await Files.TakedownOf(file, Http.RequestAborted);
+            uncleared[file.Key()] = await Files.Uncleared(Topics, MeetingId, file, Http.RequestAborted);
+        }
+    }
 
     private static IEnumerable<(int, ItemFile)> PublicFilesOf(IEnumerable<AgendaItem> items) =>
         items.OrderBy(item => item.Item).SelectMany(item => item.Text.PublicFiles().Select(file => (item.Item, file)));
@@ -98,7 +114,29 @@ public sealed partial class PacketPage
 
     private bool IsPosted(ItemFile file) => PublicAgenda.FilesIn(Plan.Postings).Any(posted => posted.Has(file.Hash));
 
-    private bool WasSentFor(ItemFile file) => file.Has(Sent<FileForms.ChangeInput>()?.Hash ?? Sent<FileForms.ReplaceInput>()?.Hash);
+    private bool WasSentFor(ItemFile file) =>
+        file.Has(Sent<FileForms.ChangeInput>()?.Hash ?? Sent<FileForms.ReplaceInput>()?.Hash ?? Sent<FileForms.PublishInput>()?.Hash);
+
+    private HiddenParts UnclearedIn(ItemFile file) => uncleared.GetValueOrDefault(file.Key());
+
+    private StoredFileCommand Clearing(string hash) => new StoredFileCommand.ClearForPublic(MeetingId, hash);
+
+    /// <summary>What was said of a file's hidden parts for members doesn't hold for the public.</summary>
+    private async Task MakePublic(FileForms.PublishInput form)
+    {
+        var file = Plan.Find(form.Item)?.Text.AllFiles().FirstOrDefault(one => one.Has(form.Hash));
+        var hidden = file is null ? HiddenParts.None : UnclearedIn(file);
+        if (hidden != HiddenParts.None && !form.Keeps)
+        {
+            RefuseField(nameof(form.Keeps), $"It has {hidden.InWords()}. Replace it with a clean copy, or check this box.");
+            return;
+        }
+
+        if (hidden != HiddenParts.None)
+            await Send(StoredFilesId.League, Clearing(form.Hash));
+        if (!IsRefused)
+            await Send(new MeetingCommand.MakeFilePublic(form.Item, form.Hash), "public");
+    }
 
     private Task Send(MeetingCommand command, string done) => Send(MeetingId, command, $"/meetings/{Id}/packet?done={done}");
 
@@ -133,7 +171,7 @@ public sealed partial class PacketPage
         List<string> refusals = [];
         foreach (var upload in chosen)
         {
-            var (stored, refusal) = await Store(upload);
+            var (stored, refusal) = await Store(upload, form.Keeps, isPublic: form.Readers == FileReaders.Public);
             if (stored is not null)
             {
                 var file = stored with { IsReport = form.IsReport, IsPublic = form.Readers == FileReaders.Public };
@@ -167,14 +205,14 @@ public sealed partial class PacketPage
             Refuse(FileRefusals.NoSuchFile);
         else if (form.File is not { FileName.Length: > 0 } chosen)
             RefuseField(nameof(form.File), "Choose a file.");
-        else if (await Store(chosen) is var (stored, refusal) && stored is null)
+        else if (await Store(chosen, form.Keeps, form.IsPublic) is var (stored, refusal) && stored is null)
             RefuseField(nameof(form.File), NotUploaded(chosen, refusal!));
         else
             await Send(new MeetingCommand.ReplaceFile(form.Item, form.Hash, stored! with { IsPublic = form.IsPublic }), "replaced");
     }
 
     /// <summary>The stored file, or else why it is refused. A PDF is taken only if it can go into a packet.</summary>
-    private async Task<(ItemFile? Stored, Refusal? Refusal)> Store(IFormFile chosen)
+    private async Task<(ItemFile? Stored, Refusal? Refusal)> Store(IFormFile chosen, string[]? keeps, bool isPublic)
     {
         var content = await Uploads.Read(chosen, Http.RequestAborted) ?? [];
         var (format, refusal) = chosen.Length > ItemFile.MaxBytes
@@ -182,13 +220,22 @@ public sealed partial class PacketPage
             : FileFormats.Recognize(content, chosen.FileName);
         if (format == FileFormat.Pdf)
             refusal = await Press.Validate(content, Http.RequestAborted);
+        if (format is not null)
+            refusal ??= await questions.Validate(chosen.FileName, format.Value, content, keeps, Http.RequestAborted);
         if (format is null || refusal is not null)
             return (null, refusal);
         var stored = await Files.SaveItemFile(MeetingId, chosen.FileName, format.Value, content, Http.RequestAborted);
+        if (await Files.TakedownOf(stored, Http.RequestAborted) is { } takedown)
+            return (null, FileFormatRefusals.TakenDown(takedown));
+        if (isPublic && await Files.HiddenPartsOf(stored, Http.RequestAborted) != HiddenParts.None)
+            refusal = await Send(StoredFilesId.League, Clearing(stored.Hash));
+        if (refusal is not null)
+            return (null, refusal);
         return (stored with { Readability = format == FileFormat.Pdf ? PdfAccessibility.Of(content) : null }, null);
     }
 
-    private sealed record UploadInput(int? Item = null, IFormFile[]? File = null, bool IsReport = false, FileReaders? Readers = null);
+    private sealed record UploadInput(
+        int? Item = null, IFormFile[]? File = null, bool IsReport = false, FileReaders? Readers = null, string[]? Keeps = null);
 
     /// <summary>Seen: the agenda as the page showed it.</summary>
     private sealed record PostingInput(string Seen);

@@ -1,7 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel.Files;
-using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Papers;
@@ -111,27 +110,19 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
                   select new PacketFile(file, file.IsReport ? "Staff report" : "Attachment", ItemFiles.AddressOf(sources.Meeting, file));
         foreach (var report in own.Select(listed => listed.File).Where(file => file is { IsReport: true, Format: FileFormat.Word }))
         {
-            if (await TextOf(report, cancel) is { Length: > 0 } text)
-                sections.Add(new($"Staff report: {report.Name}", [text]));
+            if (await files.SectionFor(report, cancel) is { } section)
+                sections.Add(section);
         }
 
         var ofCommittees = reports.SelectMany(report => report.Files.Select(file =>
             new PacketFile(file, $"Staff report to {report.GroupName}", ItemFiles.AddressOf(report.Meeting!.Value, file))));
         string?[] lines = [MeetingWords.Of(item.Text.Kind), MeetingWords.Recommended(item), .. ItemFiles.WithdrawnFrom(item)];
-        return new(number, MeetingWords.TitleOf(item), [.. lines.OfType<string>()], [.. sections],
+        var whole = new PacketItem(number, MeetingWords.TitleOf(item), [.. lines.OfType<string>()], [.. sections],
             [.. own.Concat(ofCommittees).DistinctBy(file => file.File.Hash, StringComparer.Ordinal)], item.Text.Attachments)
         {
             Minutes = item.Text.Recommends?.Approves is { } held ? await Minutes(held, sources.Viewer, cancel) : null,
         };
-    }
-
-    /// <summary>Empty for a file that is only linked: one with tracked changes, or without text.</summary>
-    private async Task<string?> TextOf(ItemFile word, CancellationToken cancel)
-    {
-        if (await files.Read(word) is not { } content || await DocumentFile.Read(content, cancel) is not { WhyNot: null } read)
-            return "";
-        var lines = read.Text.Split('\n').Select(line => line.StartsWith('#') ? line.TrimStart('#', ' ') : line);
-        return string.Join('\n', lines.Append(read.Warning ?? "")).Trim();
+        return await files.WithoutTakenDown(whole, cancel);
     }
 
     /// <summary>The public gets them only if the body has published them.</summary>
