@@ -21,10 +21,16 @@ public sealed class UploadQueries(IHubDatabase database)
 
     public Task<List<UploadRow>> PlacesOf(UploadKey file) => Where("kind = @Kind and hash = @Hash", file);
 
-    public Task<List<MeetingId>> MeetingsWithOfficeFiles() => database.Read(async connection =>
+    /// <summary>Those with an Office file, or a file from another meeting. Any other file was asked about when it became public.</summary>
+    public Task<List<MeetingId>> MeetingsWithFilesToCheck() => database.Read(async connection =>
     {
         var places = await connection.QueryAsync<string>(
-            "select distinct place from uploads where kind like '%/docx' or kind like '%/xlsx' or kind like '%/pptx' order by place");
+            """
+            select distinct place from uploads where place like 'meeting/%' and (
+                kind like '%/docx' or kind like '%/xlsx' or kind like '%/pptx'
+                or kind not like 'item-file/' || substr(place, length('meeting/') + 1) || '/%')
+            order by place
+            """);
         return places.Select(place => new MeetingId(StreamId.Parse(place).Key)).ToList();
     });
 

@@ -26,7 +26,7 @@ internal sealed class HeldFiles(UploadQueries uploads, FileStore files, LiveTopi
     private async Task<List<HeldMeeting>> Find(CancellationToken cancel)
     {
         List<HeldMeeting> held = [];
-        foreach (var id in await uploads.MeetingsWithOfficeFiles())
+        foreach (var id in await uploads.MeetingsWithFilesToCheck())
         {
             if (await PublicAgenda.Read(grains, id, reader: null) is not { } meeting)
                 continue;

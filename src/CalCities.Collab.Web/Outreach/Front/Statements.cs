@@ -31,7 +31,7 @@ internal static class Statements
         # How long it is kept
         What you do is kept for good, also after you edit or withdraw it, or your account is closed.
 
-        Two people together can [withhold a post or erase its files](/help/who-can-see#withhold-a-post-or-erase-a-file).
+        Two people together can [withhold a post or erase a file](/help/who-can-see#withhold-a-post-or-erase-a-file).
         Withheld text stays in the database, and erased files stay in earlier backups.
 
         # Cookies and other services

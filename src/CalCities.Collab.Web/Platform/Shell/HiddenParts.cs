@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using CalCities.Collab.Papers;
 
 namespace CalCities.Collab.Shell;
 
@@ -18,6 +19,12 @@ public enum HiddenParts
 
     /// <summary>Some of it is too large or too damaged to be searched.</summary>
     Unchecked = 256,
+
+    /// <summary>A PDF's comments or attached files.</summary>
+    PdfEnclosures = 512,
+
+    /// <summary>A PDF has a password or is damaged.</summary>
+    PdfUnchecked = 1024,
 }
 
 /// <summary>Finds the hidden parts of a file that is passed on as it is, and remembers the answer by the file's hash.</summary>
@@ -39,9 +46,9 @@ internal static class HiddenContent
         (HiddenParts.HiddenCells, "hidden rows or columns"),
         (HiddenParts.EmbeddedFiles, "embedded files"),
         (HiddenParts.Unchecked, "parts that the hub couldn’t check"),
+        (HiddenParts.PdfEnclosures, "comments or attached files"),
+        (HiddenParts.PdfUnchecked, "pages that the hub couldn’t check"),
     ];
-
-    public static bool IsOffice(FileFormat format) => format is FileFormat.Word or FileFormat.Excel or FileFormat.PowerPoint;
 
     public static string HashOf(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
@@ -51,12 +58,18 @@ internal static class HiddenContent
     /// <summary>The same for a stored file, which is read only if this host hasn't searched it yet. One that is gone has none.</summary>
     public static async Task<HiddenParts> In(FileFormat format, string hash, Func<Task<byte[]?>> read, CancellationToken cancel)
     {
-        if (!IsOffice(format))
+        if (format is not (FileFormat.Word or FileFormat.Excel or FileFormat.PowerPoint or FileFormat.Pdf))
             return HiddenParts.None;
-        var finding = await Findings.GetOrMake<Finding>(hash, Search, cancel);
+        var finding = await Findings.GetOrMake<Finding>((hash, format), Search, cancel);
         return finding?.Parts ?? HiddenParts.None;
 
-        async Task<Finding?> Search() => await read() is { } content ? Findings.Set(hash, new Finding(OfficeSearch.In(content))) : null;
+        async Task<Finding?> Search()
+        {
+            if (await read() is not { } content)
+                return null;
+            var parts = format == FileFormat.Pdf ? await PdfSearch.Ask(content) : OfficeSearch.In(content);
+            return Findings.Set((hash, format), new Finding(parts));
+        }
     }
 
     /// <summary>"comments, tracked changes and hidden text".</summary>
@@ -67,9 +80,13 @@ internal static class HiddenContent
     }
 
     /// <summary>What follows a sentence that names the file.</summary>
-    public static string Warning(this HiddenParts parts) =>
-        $"It has {parts.InWords()}, which its readers would get too. For a clean copy, choose File, Info, Check for Issues and "
-        + "Inspect Document in Word, Excel or PowerPoint.";
+    public static string Warning(this HiddenParts parts)
+    {
+        var remedy = parts is HiddenParts.PdfEnclosures or HiddenParts.PdfUnchecked
+            ? "print it to a new PDF, without comments or a password"
+            : "choose File, Info, Check for Issues and Inspect Document in Word, Excel or PowerPoint";
+        return $"It has {parts.InWords()}, which its readers would get too. For a clean copy, {remedy}.";
+    }
 
     private sealed record Finding(HiddenParts Parts);
 }

@@ -6,6 +6,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Shell;
+using SkiaSharp;
 
 namespace CalCities.Collab.StoredFiles;
 
@@ -39,7 +40,10 @@ public sealed class ErasingUploadsTests(RosterLeague league) : IClassFixture<Ros
     public async Task An_article_s_picture_and_a_letterhead_become_blank()
     {
         using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
-        var photo = SomePhotos.Jpeg();
+        using var bitmap = new SKBitmap(60, 20);
+        bitmap.Erase(SKColors.Navy);
+        using var encoded = bitmap.Encode(SKEncodedImageFormat.Png, quality: 100);
+        var photo = encoded.ToArray();
         await staff.Press(await staff.Read("/admin/front/write?kind=News"), "Publish",
             ("title", "A day in Lodi"), ("summary", "Photos."), ("body", "We met."), ("picture", photo), ("shows", "A child"));
         var saved = await staff.Press(await staff.Read("/letterhead"), "Save the letterhead", ("picture", photo));
@@ -89,7 +93,7 @@ public sealed class ErasingUploadsTests(RosterLeague league) : IClassFixture<Ros
                 { new StringContent(keeps), "keeps" },
                 { new ByteArrayContent(redline), "file", "text.docx" },
             };
-            foreach (var field in page.QuerySelectorAll("main form [type=hidden]"))
+            foreach (var field in page.QuerySelectorAll("form[enctype] [type=hidden]"))
                 form.Add(new StringContent(field.GetAttribute("value")!), field.GetAttribute("name")!);
             using var answer = await staff.PostAsync(new Uri($"/bills/{rule.Id}/versions", UriKind.Relative), form, Cancel);
             return await answer.Text();

@@ -44,6 +44,19 @@ public sealed partial class PacketTests
     }
 
     [Fact]
+    public async Task A_PDF_with_a_comment_is_asked_about_for_members_and_again_for_the_public()
+    {
+        var noted = SomePdfs.Of(_ => ["/Annots [<</Subtype /Text /Contents (Settle) /Rect [0 0 9 9]>>]"]);
+
+        var asked = await Send(noted, "Members", item: 2);
+        var page = await chairs.Press(asked, "Upload", ("file", noted), ("keeps", HashOf(noted)));
+        page = await chairs.Press(page, "Make public: file.pdf");
+
+        Assert.All([asked, page], one =>
+            Assert.Contains("It has comments or attached files", Assert.Single(one.Errors()), StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task The_public_gets_an_earlier_release_s_speaker_notes_only_after_the_chair_has_looked()
     {
         const string Waiting = "The public can’t download a posted file";
@@ -113,6 +126,7 @@ public sealed partial class PacketTests
         await chairs.Press(waiting, "Cancel the request");
         Assert.Equal(Memo, await Bytes(members, AddressOf(Memo)));
 
+        await Act(chair, June, new MeetingCommand.PostAgenda());
         await Act(chair, June, new MeetingCommand.RemoveItem(2));
         Assert.Equal(["Settlement.pdf"], (await chairs.Read($"/files?meeting={June}")).Says("main .list b"));
         await chairs.Press(await chairs.Read(address), "Send the request", ("reason", "Privileged"));

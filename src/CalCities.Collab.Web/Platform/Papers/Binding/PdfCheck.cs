@@ -33,6 +33,7 @@ internal sealed class PdfCheck : IDisposable
         MayBeBound,
         Words,
         Covers,
+        HiddenParts,
     }
 
     /// <summary>The checking process: it says that it has started, and then answers each file with a line of JSON.</summary>
@@ -49,6 +50,7 @@ internal sealed class PdfCheck : IDisposable
             {
                 Question.Words => PdfWords.Of,
                 Question.Covers => PdfBinder.CoversIn,
+                Question.HiddenParts => pdf => PdfSearch.In(pdf),
                 _ => PdfBinder.Validate,
             };
             var checking = new Thread(() => Console.WriteLine(JsonSerializer.Serialize(answer(content))), StackBytes);
@@ -67,6 +69,9 @@ internal sealed class PdfCheck : IDisposable
     /// <summary>Names the first failed redaction of a file that need not be bound; null if it has none, or can't be read.</summary>
     public Task<Refusal?> CoversIn(byte[] content, CancellationToken cancel) =>
         InTurn<Refusal?>(Question.Covers, content, _ => null, cancel);
+
+    public Task<HiddenParts> HiddenPartsOf(byte[] content, CancellationToken cancel) =>
+        InTurn(Question.HiddenParts, content, _ => HiddenParts.PdfUnchecked, cancel);
 
     /// <summary>The file's text, if it may be bound.</summary>
     public Task<PdfWords> Words(byte[] content, CancellationToken cancel) =>

@@ -44,8 +44,13 @@ internal static class ItemFiles
     public static Task<Takedown?> TakedownOf(this FileStore files, ItemFile file, CancellationToken cancel) =>
         files.TakedownOf(KindOf(file.StoredIn, file.Format), file.Hash, cancel);
 
-    public static Task<HiddenParts> HiddenPartsOf(this FileStore files, ItemFile file, CancellationToken cancel) =>
-        HiddenContent.In(file.Format, file.Hash, () => files.Read(file), cancel);
+    /// <summary>Searching a PDF takes a process of its own, so that is done only at its upload.</summary>
+    public static async Task<HiddenParts> HiddenPartsOf(this FileStore files, ItemFile file, CancellationToken cancel)
+    {
+        if (file.Format == FileFormat.Pdf)
+            return file.HasEnclosures ? HiddenParts.PdfEnclosures : HiddenParts.None;
+        return await HiddenContent.In(file.Format, file.Hash, () => files.Read(file), cancel);
+    }
 
     /// <summary>The section that a packet has for a staff report in Word; null if the file is gone.</summary>
     public static async Task<PacketSection?> SectionFor(this FileStore files, ItemFile report, CancellationToken cancel)

@@ -227,11 +227,13 @@ public sealed partial class PacketPage
         var stored = await Files.SaveItemFile(MeetingId, chosen.FileName, format.Value, content, Http.RequestAborted);
         if (await Files.TakedownOf(stored, Http.RequestAborted) is { } takedown)
             return (null, FileFormatRefusals.TakenDown(takedown));
-        if (isPublic && await Files.HiddenPartsOf(stored, Http.RequestAborted) != HiddenParts.None)
+        var hidden = await HiddenContent.In(format.Value, content, Http.RequestAborted);
+        if (isPublic && hidden != HiddenParts.None)
             refusal = await Send(StoredFilesId.League, Clearing(stored.Hash));
         if (refusal is not null)
             return (null, refusal);
-        return (stored with { Readability = format == FileFormat.Pdf ? PdfAccessibility.Of(content) : null }, null);
+        var readability = format == FileFormat.Pdf ? PdfAccessibility.Of(content) : (PdfReadability?)null;
+        return (stored with { Readability = readability, HasEnclosures = hidden == HiddenParts.PdfEnclosures }, null);
     }
 
     private sealed record UploadInput(
