@@ -18,27 +18,14 @@ public sealed class RedlineJourneyTests(DemonstrationHub hub, Chromium chromium)
         await author.Page.GetByLabel("Attach files").SetInputFilesAsync(
             new FilePayload { Name = "Notes.docx", MimeType = "application/octet-stream", Buffer = WordFileWithComments() });
         await Assertions.Expect(author.Page.GetByText("“Notes.docx” is not attached yet.")).ToBeVisibleAsync();
-        await Shot(author.Page, "ask"); // SHOT
         await author.Page.GetByRole(AriaRole.Button, new() { Name = "Attach it with its comments" }).ClickAsync();
         await Assertions.Expect(author.Page.GetByLabel("Files to post")).ToContainTextAsync("Notes.docx");
         await Assertions.Expect(author.Page.GetByText("is not attached yet")).ToHaveCountAsync(0);
         await author.PostButton().ClickAsync();
 
         await Assertions.Expect(author.Page.GetByLabel("Attached files")).ToContainTextAsync("Notes.docx");
-        await using var staff = await chromium.VisitThread(hub.Address, "staff", thread); // SHOT
-        await staff.Page.GotoAsync(new Uri(new Uri(staff.Page.Url), "/files?list=article").ToString()); // SHOT
-        await Shot(staff.Page, "list"); // SHOT
-        await staff.Page.Locator("[aria-labelledby=files] a").First.ClickAsync(); // SHOT
-        await staff.Page.GetByLabel("Reason").WaitForAsync(); // SHOT
-        await Shot(staff.Page, "erase"); // SHOT
     }
 
-    private static async Task Shot(IPage page, string name) // SHOT
-    { // SHOT
-        await page.SetViewportSizeAsync(390, 800); // SHOT
-        await page.ScreenshotAsync(new() { Path = $"/tmp/team/shots/uploads/{name}.png" }); // SHOT
-    } // SHOT
- // SHOT
     private static byte[] WordFileWithComments()
     {
         const string MainPart = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml";
