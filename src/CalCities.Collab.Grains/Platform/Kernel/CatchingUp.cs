@@ -18,7 +18,7 @@ public static class CatchingUp
     internal static Task<FeedReached> StartRunner(IFeedRunner feed, CancellationToken cancel) =>
         Ask(feed.Reached, () => Console.WriteLine("Rebuilding the lists: still preparing."), cancel);
 
-    /// <summary>The runner can't answer while SQLite works for it. That is no failure, so the call is repeated.</summary>
+    /// <summary>The runner can't answer while it works on a page, which can take long on a slow machine. So the call is repeated.</summary>
     private static async Task<FeedReached> Ask(Func<Task<FeedReached>> call, Action report, CancellationToken cancel)
     {
         while (true)

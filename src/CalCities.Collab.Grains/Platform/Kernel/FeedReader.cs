@@ -28,11 +28,8 @@ internal sealed class FeedReader(FeedPages pages, TimeProvider clock, Cancellati
     {
         0 => WaitForMore(poke),
         < IEventStore.MaxPageEvents => Task.Delay(Rest, clock, ending),
-        _ => LetCallsIn(),
+        _ => Task.CompletedTask,
     };
-
-    /// <summary>SQLite answers without waiting, so a loop with full pages would keep the runner's turn until the end of the log.</summary>
-    private static async Task LetCallsIn() => await Task.Yield();
 
     /// <summary>After a quiet second, the first loop wakes all the others, so that one query serves them all.</summary>
     private async Task WaitForMore(Task poke)
