@@ -6,12 +6,13 @@ namespace CalCities.Collab.Spreadsheets;
 /// What one file may cost to read, in all its sheets together. A reader spends before it works. Each step throws an
 /// <see cref="InvalidDataException"/> past a limit, and an <see cref="OperationCanceledException"/> once the request has ended.
 /// </summary>
-internal sealed class SheetBudget(CancellationToken cancel)
+/// <param name="scale">Multiplies the bytes, rows and cells, for an import of unusually long tables.</param>
+internal sealed class SheetBudget(CancellationToken cancel, int scale = 1)
 {
     /// <summary>In bytes unpacked, and again in characters read; 30,000 rows of twelve cells have 15 million.</summary>
     public const int MaxBytes = 25 * 1024 * 1024;
 
-    /// <summary>Empty rows count too. The longest table is the Census Bureau's, with the places of every state.</summary>
+    /// <summary>Empty rows count too. That is several times the longest roster.</summary>
     public const int MaxRows = 200_000;
 
     /// <summary>Empty cells count too. An export of 30,000 rows and fifty columns has 1.5 million.</summary>
@@ -33,21 +34,21 @@ internal sealed class SheetBudget(CancellationToken cancel)
     public void SpendBytes(long count)
     {
         bytes += count;
-        Check(bytes, MaxBytes, TooMuchText);
+        Check(bytes, scale * MaxBytes, TooMuchText);
     }
 
     /// <summary>A small file can name one long text a million times.</summary>
     public void SpendCharacters(long count)
     {
         characters += count;
-        Check(characters, MaxBytes, TooMuchText);
+        Check(characters, scale * MaxBytes, TooMuchText);
     }
 
     /// <param name="sheet">Empty for a text file.</param>
     public void SpendRows(long count, string sheet = "")
     {
         rows += count;
-        Check(rows, MaxRows, () => $"A file can have up to {MaxRows:N0} rows in all, counting empty ones. "
+        Check(rows, scale * MaxRows, () => $"A file can have up to {scale * MaxRows:N0} rows in all, counting empty ones. "
             + $"{Subject(sheet)} goes down to row {count:N0}. {Trim}");
     }
 
@@ -55,7 +56,7 @@ internal sealed class SheetBudget(CancellationToken cancel)
     public void SpendCells(long rowCount, int columns, string sheet = "")
     {
         cells += rowCount * columns;
-        Check(cells, MaxCells, () => $"A file can have up to {MaxCells:N0} cells in all, counting empty ones. "
+        Check(cells, scale * MaxCells, () => $"A file can have up to {scale * MaxCells:N0} cells in all, counting empty ones. "
             + $"{Subject(sheet)} has {Plural.Of(columns, "column")}. {Trim}");
     }
 
@@ -63,8 +64,8 @@ internal sealed class SheetBudget(CancellationToken cancel)
     public void SpendTag()
     {
         tags++;
-        Check(tags, MaxCells,
-            static () => $"A workbook can have up to {MaxCells:N0} values and formats. Copy only the values into a new file.");
+        if (tags > scale * MaxCells)
+            Refuse($"A workbook can have up to {scale * MaxCells:N0} values and formats. Copy only the values into a new file.");
     }
 
     /// <param name="most">Higher for a row that is measured with its markup.</param>
@@ -78,15 +79,19 @@ internal sealed class SheetBudget(CancellationToken cancel)
 
     private static string Subject(string sheet) => sheet is "" ? "This one" : $"The sheet “{sheet}”";
 
-    private static string TooMuchText() =>
-        $"A file can hold up to {Uploads.SizeOf(MaxBytes)} once it is unpacked. Save only what you need in a new file.";
+    private string TooMuchText() =>
+        $"A file can hold up to {Uploads.SizeOf(scale * MaxBytes)} once it is unpacked. Save only what you need in a new file.";
 
     private void Check(long amount, int most, Func<string> sentence)
     {
         ThrowIfCanceled();
-        if (amount <= most)
-            return;
-        Refusal = new("OverBudget", sentence());
-        throw new InvalidDataException(Refusal.Sentence);
+        if (amount > most)
+            Refuse(sentence());
+    }
+
+    private void Refuse(string sentence)
+    {
+        Refusal = new("OverBudget", sentence);
+        throw new InvalidDataException(sentence);
     }
 }

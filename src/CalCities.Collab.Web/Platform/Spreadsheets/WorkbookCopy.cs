@@ -126,7 +126,7 @@ internal sealed class WorkbookCopy(SheetBudget budget, MemoryStream packed)
         target.Write(pending);
         pending.Clear();
         // Escaping can make a text six times as long.
-        if (packed.Length > 2L * SheetBudget.MaxBytes)
+        if (packed.Length > 3L * SheetBudget.MaxBytes)
             budget.SpendBytes(packed.Length);
     }
 

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using CalCities.Collab.Legislators;
+using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.Spreadsheets;
 
@@ -86,6 +87,31 @@ public sealed class SheetBudgetTests
         var rows = Sheets.Of(file, budget).Single().Rows;
 
         Assert.Equal((30_000, "official30000@city.example"), (rows.Length, rows[^1].Cells[0]));
+    }
+
+    [Fact]
+    public void A_Census_file_as_large_as_its_upload_allows_is_read()
+    {
+        var line = $"{string.Join('|', Enumerable.Repeat("01234567890", 17))}\n";
+        var count = (int)(DistrictPlan.Kind.MaxBytes / line.Length);
+        var file = Encoding.UTF8.GetBytes(Repeated(line, count));
+
+        var sheets = Sheets.Of(file, DistrictPlan.NewBudget(TestContext.Current.CancellationToken));
+
+        Assert.Equal(count, sheets.Single().Rows.Length);
+    }
+
+    [Fact]
+    public void A_long_text_in_an_old_encoding_is_not_searched_to_its_end_for_odd_words()
+    {
+        var file = Encoding.Latin1.GetBytes(Repeated("\u0096,", 2_000_000));
+        var findings = new RosterFindings(new Dictionary<string, string>(StringComparer.Ordinal));
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        ListReader.SheetsOf(file, RosterColumns.Known, findings, budget);
+
+        Assert.InRange((GC.GetAllocatedBytesForCurrentThread() - before) >> 20, 0, 80);
+        Assert.Equal(1, findings.Open);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ namespace CalCities.Collab.Legislators;
 /// </summary>
 internal sealed partial class DistrictPlan
 {
-    public static readonly FileKind Kind = FileKind.ForPreview("districts", SheetBudget.MaxBytes);
+    public static readonly FileKind Kind = FileKind.ForPreview("districts", 40 * 1024 * 1024);
 
     /// <summary>Titles and notes may stand above the headings.</summary>
     private const int MaxRowsAbove = 20;
@@ -27,7 +27,7 @@ internal sealed partial class DistrictPlan
         if (cities.IsEmpty)
             Notes.Add(CityMatcher.NotSetUp);
         else
-            Read(file, budget ?? new(CancellationToken.None));
+            Read(file, budget ?? NewBudget(CancellationToken.None));
         List<CityDistricts> changed = [];
         foreach (var city in found.Keys.Select(key => key.City).Except(damaged).OrderBy(city => city.Name, SearchText.Alphabetical))
         {
@@ -52,6 +52,9 @@ internal sealed partial class DistrictPlan
     public List<string> Changes { get; } = [];
 
     public List<string> Notes { get; } = [];
+
+    /// <summary>The Census Bureau's file has the places of every state.</summary>
+    public static SheetBudget NewBudget(CancellationToken cancel) => new(cancel, scale: 2);
 
     /// <summary>The numbers in "4", "AD 08, AD 27" or "8 and 31"; null if it has none, or something else such as a range.</summary>
     public static ImmutableArray<int>? NumbersIn(string text) => DistrictList().Match(text) is { Success: true } list

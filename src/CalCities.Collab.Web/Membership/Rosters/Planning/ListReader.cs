@@ -54,7 +54,7 @@ internal static partial class ListReader
 
     private const string EncodingKey = "encoding";
 
-    private const int MaxWordsShown = 3;
+    private const int MaxWordsShown = 3, MaxWordsCompared = 1_000;
 
     private const string OpenQuote =
         "This line can't be read: it has a quote that is not closed. Put the field between quotes, and write a quote within it twice.";
@@ -128,7 +128,9 @@ internal static partial class ListReader
         if (Utf8.IsValid(file))
             return TextFiles.Windows;
         var windows = TextFiles.Read(file) ?? "";
-        var oddWords = OddWord().Matches(windows).DistinctBy(word => word.Value, StringComparer.Ordinal).Take(MaxWordsShown).ToList();
+        // Take would count all matches first.
+        var oddWords = OddWord().Matches(windows).TakeWhile((_, place) => place < MaxWordsCompared)
+            .DistinctBy(word => word.Value, StringComparer.Ordinal).Take(MaxWordsShown).ToList();
         if (oddWords.Count == 0 || TextFiles.Read(file, TextFiles.MacRoman) is not { } mac || mac == windows)
             return TextFiles.Windows;
         var question = new RosterQuestion(EncodingKey, "This file's accents can be read more than one way. Which spelling is right?",
@@ -144,7 +146,8 @@ internal static partial class ListReader
     /// Names have small accented letters, after another letter and not among capitals. None of a Mac's accents looks like that when it
     /// is read as Windows-1252.
     /// </summary>
-    [GeneratedRegex(@"[A-Za-z]{0,20}([^\x00-\x7Fà-ÿ\u00A0]|(?<!\p{L})[à-ÿ]|(?<=[A-Z]{2})[à-ÿ]|[à-ÿ](?=[A-Z]))[A-Za-z\u0080-\uFFFF]{0,20}",
+    [GeneratedRegex(
+        @"(?>[A-Za-z]{0,20})([^\x00-\x7Fà-ÿ\u00A0]|(?<!\p{L})[à-ÿ]|(?<=[A-Z]{2})[à-ÿ]|[à-ÿ](?=[A-Z]))[A-Za-z\u0080-\uFFFF]{0,20}",
         RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex OddWord();
 }
