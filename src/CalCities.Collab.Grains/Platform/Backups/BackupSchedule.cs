@@ -74,7 +74,8 @@ internal sealed class BackupSchedule(
         await RecoveryMark.BackedUp.Set(database, made.Events);
         logger.LogInformation("A new backup is in {File}.", file);
         (failed, isFolderProven) = (null, true);
-        Folder.Thin(file, backups.Value.Keep);
+        if (!await new LegalHold(database).KeepsBackups())
+            Folder.Thin(file, backups.Value.Keep);
     }
 
     /// <summary>Only a lack of room deletes old backups before there is a new one. After any other failure they may be needed.</summary>
@@ -87,6 +88,8 @@ internal sealed class BackupSchedule(
         }
         catch (Exception failure) when (BackupRoom.WasLacking(failure))
         {
+            if (await new LegalHold(database).KeepsBackups())
+                throw;
             var last = await entries.Before(null, Actor, AuditActions.BackedUp, count: 1);
             var lastGood = last.IsEmpty ? null : Folder.FileNamedIn(last[0].Detail);
             var hasMadeRoom = Folder.DeleteExpired(Clock.GetUtcNow(), backups.Value.Keep, lastGood);

@@ -7,6 +7,7 @@ using CalCities.Collab.Threads;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Backups;
@@ -76,6 +77,47 @@ public sealed class LegalHoldTests
                 union all select count(*) from incoming_mail where id = 'old'
                 union all select count(*) from audit where actor = 'old'
                 """), Cancel);
+        }
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task Neither_a_hold_nor_a_restored_hub_deletes_a_backup_even_to_make_room(bool isRestored)
+    {
+        await using var hub = await TestHub.Start();
+        var database = hub.Services.GetRequiredService<IHubDatabase>();
+        var clock = new FakeTimeProvider(TestClock.Now);
+        var folder = Directory.CreateTempSubdirectory("collab-held-");
+        var hold = new LegalHold(database);
+        await (isRestored ? RecoveryMark.Restored.Set(database, 1) : hold.Place(DateTimeOffset.UnixEpoch));
+        try
+        {
+            for (var day = 0; day < 3; day++)
+                await BackUpNextDay(keptFree: 0);
+            await BackUpNextDay(keptFree: 1L << 60);
+            Assert.Equal(3, folder.GetFiles("*.backup").Length);
+
+            await RecoveryMark.Restored.Clear(database, 1);
+            await hold.Lift(DateTimeOffset.UnixEpoch);
+            await BackUpNextDay(keptFree: 0);
+            Assert.Single(folder.GetFiles("*.backup"));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+
+        async Task BackUpNextDay(long keptFree)
+        {
+            clock.Advance(TimeSpan.FromDays(1));
+            var settings = Options.Create(new BackupSettings { Folder = folder.FullName, Keep = 1 });
+            using var schedule = new BackupSchedule(
+                hub.Services.GetRequiredService<HubDatabaseSetting>(), database, new Audit(database, clock), new AuditQueries(database),
+                new(database, []), settings, clock, NullLogger<BackupSchedule>.Instance)
+            {
+                Limits = ArchiveLimits.Default with { KeptFree = keptFree },
+            };
+            await schedule.Look(Cancel);
         }
     }
 
