@@ -2,6 +2,7 @@ using System.Text;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
+using CalCities.Collab.StoredFiles;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Dapper;
@@ -119,6 +120,27 @@ public sealed class LegalHoldTests
             };
             await schedule.Look(Cancel);
         }
+    }
+
+    [Fact]
+    public async Task The_erasure_of_any_other_upload_is_confirmed_only_after_the_hold()
+    {
+        await using var hub = await TestHub.Start();
+        var staff = await hub.Join("staff", "Analyst", null, Duty.Staff);
+        var colleague = await hub.Join("colleague", "Lobbyist", null, Duty.Staff);
+        var hold = new LegalHold(hub.Services.GetRequiredService<IHubDatabase>());
+        var request = new StoredFileCommand.RequestErasure(new(UploadKey.FilingKind, new('a', 64)), "Privileged");
+        var confirm = new StoredFileCommand.ConfirmErasure(1, []);
+        await hold.Place(DateTimeOffset.UnixEpoch);
+
+        Assert.IsType<Outcome.Recorded>(await Send(staff, request));
+        Assert.Equal(LegalHold.NoErasing, Assert.IsType<Outcome.Refused>(await Send(colleague, confirm)).Refusal);
+
+        await hold.Lift(DateTimeOffset.UnixEpoch);
+        Assert.IsType<Outcome.Recorded>(await Send(colleague, confirm));
+
+        Task<Outcome> Send(MemberId by, StoredFileCommand command) =>
+            hub.Dispatcher.Execute(by, StoredFilesId.League, new(Guid.NewGuid().ToString("N")), command, Cancel);
     }
 
     [Fact]
