@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Mail;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
@@ -7,7 +6,6 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace CalCities.Collab.Accounts;
@@ -39,9 +37,6 @@ public static class AccountsHosting
         services.AddSingleton(provider => new AccountDirectory(
             provider.GetRequiredService<IHubDatabase>(), provider.GetRequiredService<IEventStore>(),
             provider.GetRequiredService<IGrainFactory>()));
-        services.AddSingleton(provider => new UnusedLinks(
-            provider.GetRequiredService<StateSource>(), provider.GetRequiredService<IHubDatabase>(),
-            provider.GetRequiredService<IOptions<MailSettings>>(), provider.GetRequiredService<TimeProvider>()));
         return builder;
     }
 

@@ -1,5 +1,7 @@
+using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Mail;
 
@@ -23,6 +25,9 @@ public static class MailHosting
         services.AddSingleton<ReplyKeys>().AddSingleton<IncomingLog>().AddSingleton<SentLog>().AddSingleton<MailboxReader>();
         services.AddSingleton(provider => new MailPreview(provider.GetRequiredService<Outbox>(), provider.GetRequiredService<MailCodec>()));
         services.AddSingleton<MailDispatcher>().AddSingleton<IMailDispatcher>(provider => provider.GetRequiredService<MailDispatcher>());
+        services.AddSingleton(provider => new UnusedLinks(
+            provider.GetRequiredService<StateSource>(), provider.GetRequiredService<IHubDatabase>(),
+            provider.GetRequiredService<IOptions<MailSettings>>(), provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<IMailSource, MailboxPoll>();
         services.AddHostedService<MailLoop>();
         return builder;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel.Log;

@@ -1,9 +1,8 @@
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Mail;
 using Dapper;
 using Microsoft.Extensions.Options;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>How much of the day's email is left for sign-in links that may never be used.</summary>
 public enum LinkSupply
