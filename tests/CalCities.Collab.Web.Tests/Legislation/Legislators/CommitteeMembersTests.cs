@@ -1,3 +1,4 @@
+using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Security;
 
@@ -33,5 +34,26 @@ public sealed class CommitteeMembersTests
 
         var confirmed = await staff.Press(await staff.Press(asked, "Save"), "Confirm 3 seats");
         Assert.Equal(["In 2027–28, a bill needs 2 ayes here."], confirmed.Says(Confirmation));
+    }
+
+    [Fact]
+    public async Task Staffs_count_and_its_export_give_no_majority_while_the_list_is_marked_as_not_confirmed()
+    {
+        await using var host = await WholeHost.Start();
+        foreach (var command in Hearings.SomeCommittee.Commands)
+            await host.Do(LegislatureId.California, command);
+        var place = new BillPlace("Assembly", "Committee", "CX15", "In Committee Process", "Introduced", null, null);
+        var seen = SomeBills.Observed with { Place = place, RollCalls = [], Committees = [new("CX15", "Assembly", "Local Government")] };
+        await host.Do(seen.Number.Id, new BillCommand.Observe(seen));
+        using var staff = await host.Browser(await host.Join("staff", "Staff", null, Duty.Staff));
+        var count = $"/bills/{seen.Number.Id}/count";
+        Assert.Equal(["0 likely ayes. It needs 7."], (await staff.Read(count)).Says("#count"));
+
+        var members = await staff.Read(LegislatorWords.AddressOfCommittee(Chamber.Assembly, "Local Government"));
+        await staff.Press(members, "Mark it as not confirmed");
+
+        Assert.Equal(["0 likely ayes."], (await staff.Read(count)).Says("#count"));
+        Assert.Contains("0 likely ayes; its size isn’t confirmed, so the ayes needed aren’t known.",
+            await staff.GetStringAsync($"{count}.csv", TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 }
