@@ -56,16 +56,35 @@ public sealed class FirstRosterTests(RosterLeague league) : IClassFixture<Roster
     }
 
     [Fact]
-    public async Task Named_appointers_come_first_and_who_finds_no_vacancy_enlarges_the_group()
+    public async Task Several_people_who_share_a_mailbox_get_one_message()
+    {
+        var rows = ((string[])["One", "Two", "Three", "Four"]).Select(name => $"Sample {name},council@x.example,Councilmember,Lodi,eq,");
+
+        Assert.Equal(
+            [
+                "! Lines 2 to 5: 4 different names share the address council@x.example. Each person needs their own, since it signs "
+                    + "them in. If this is one person, write the name the same way each time.",
+            ], await league.Says(Headings + string.Join('\n', rows)));
+    }
+
+    [Fact]
+    public async Task Named_appointers_come_first_and_a_row_that_finds_no_vacancy_enlarges_the_group_only_if_staff_say_so()
     {
         var rows = Enumerable.Range(1, 5).Select(one => $"m{one}@x.example,Manager,Lodi,rt,{(one == 5 ? "City Managers" : "")}\n");
 
-        var preview = await league.Host.Services.Preview(
-            $"email,office,city,group,appointer\n{string.Concat(rows)}", false, RosterLeague.Staff);
+        var file = $"email,office,city,group,appointer\n{string.Concat(rows)}";
+
+        Assert.Equal(
+            [
+                "? Line 5: Revenue and Taxation has 4 appointed seats. Without an appointer, this would add 1 voting seat beyond them, "
+                    + "which can raise its quorum. Should the group grow? [No, leave these seats as they are] [Yes, add to the group]",
+            ], await league.Says(file));
+        var kept = await league.Host.Services.Preview(file, false, RosterLeague.Staff, null, ("extra:rt:1", "skip"));
+        Assert.Equal(["Revenue and Taxation: 4 of 4 seats filled. A quorum is 3."], kept.Changes.Quorums);
+        var preview = await league.Host.Services.Preview(file, false, RosterLeague.Staff, null, ("extra:rt:1", "add"));
 
         Assert.Equal(["not-recorded", "not-recorded", "not-recorded", null, "city-managers"],
             preview.Plan.Seats.Select(seat => seat.After!.By));
-        Assert.Equal(["Line 5: Revenue and Taxation has no vacant seat left, so this seat is added to its size."], preview.Notes);
         Assert.Equal(["Revenue and Taxation: 5 of 5 seats filled. A quorum is 3."], preview.Changes.Quorums);
     }
 

@@ -70,7 +70,7 @@ public sealed class KeptRostersTests(RosterLeague league) : IClassFixture<Roster
                 "Ventura", "Ventura", "St. Helena", "St. Helena", "La Cañada Flintridge", "South San Francisco", "Davis", "Danville",
                 "Carmel-by-the-Sea",
             ],
-            from line in await league.Says(file, "Carmel-by-the-Sea", RosterFindings.Out)
+            from line in await league.Says(file, "Carmel-by-the-Sea", RosterFindings.Out, "Yes, add to the group")
             where line.Contains(": new", StringComparison.Ordinal)
             select line.Split(':')[0].Split(", ")[^1]);
     }

@@ -9,7 +9,7 @@ internal sealed record SaidSeat(int Line, SeatState? State, bool TakesVacancy);
 internal sealed class GroupRoster(
     GroupView view, string? term, Dictionary<string, SaidSeat> said, RosterKnown known, RosterFindings findings)
 {
-    private const string Together = "together";
+    private const string Together = "together", Add = "add", Skip = "skip";
 
     private readonly ImmutableSortedDictionary<string, Held> held = term is null ? view.Seats : view.Next!.Seats;
 
@@ -27,7 +27,9 @@ internal sealed class GroupRoster(
             after[member] = seat.State!;
 
         FillVacancies(after);
+        AskAboutAddedSeats(after);
         CheckAllotments(after);
+        CheckUnrecorded(after);
         CheckAlternates(after);
         ChooseChair(after, nameOf);
         return from member in Everyone
@@ -65,8 +67,46 @@ internal sealed class GroupRoster(
             after.ToImmutableSortedDictionary(seat => seat.Key, seat => seat.Value.ToHeld(), StringComparer.Ordinal));
         foreach (var member in waiting.Take(vacancies))
             after[member] = after[member] with { By = Appointer.NotRecorded.Value };
-        if (waiting.Skip(vacancies).Where(member => Before(member) is not { Counts: true }).ToList() is { Count: > 0 } extra)
-            findings.Note($"{view.Name} has no vacant seat left, so this seat is added to its size.", LinesOf(extra));
+    }
+
+    /// <summary>A voting seat that no appointer counts enlarges an appointed body. An open group has no set size.</summary>
+    private void AskAboutAddedSeats(Dictionary<string, SeatState> after)
+    {
+        if (view.Allotments.IsEmpty || Joining.MayBeOpen(view.Kind))
+            return;
+        var added = said.Keys.Where(member => IsAdditional(after.GetValueOrDefault(member)) && !IsAdditional(Before(member))).ToList();
+        if (added.Count == 0)
+            return;
+        var question = new RosterQuestion($"extra:{view.Group}:{added.Count}",
+            $"{view.Name} has {Plural.Of(view.Allotments.Values.Sum(), "appointed seat")}. Without an appointer, this would add "
+            + $"{Plural.Of(added.Count, "voting seat")} beyond them, which can raise its quorum. Should the group grow?",
+            [new(Skip, "No, leave these seats as they are"), new(Add, "Yes, add to the group")]);
+        if (findings.Ask(question, LinesOf(added)) == Add)
+            return;
+        foreach (var member in added)
+        {
+            after.Remove(member);
+            if (Before(member) is { } kept)
+                after[member] = kept;
+        }
+
+        static bool IsAdditional(SeatState? seat) => seat is { Counts: true, By: null };
+    }
+
+    /// <summary>A member without a recorded appointer holds one of the seats that look vacant, so not all of those can be filled.</summary>
+    private void CheckUnrecorded(Dictionary<string, SeatState> after)
+    {
+        var appointed = after.Where(seat => seat.Value is { Counts: true, By: not null }).ToList();
+        var seats = view.Allotments.Values.Sum();
+        if (appointed.Count <= seats || !appointed.Exists(seat => seat.Value.By == Appointer.NotRecorded.Value))
+            return;
+        var newcomers = appointed.Select(seat => seat.Key).Where(member => Before(member)?.By != after[member].By);
+        if (LinesOf(newcomers).LastOrDefault() is > 0 and var line)
+        {
+            findings.Problem(line, "appointer",
+                $"{view.Name} has {Plural.Of(seats, "seat")}, and with this line {appointed.Count} members, some without a recorded "
+                + "appointer. Vacate the seat of whoever this person replaces, or take this line out.");
+        }
     }
 
     private SeatState? Before(string member) => held.GetValueOrDefault(member) is { } seat ? SeatState.Of(seat) : null;

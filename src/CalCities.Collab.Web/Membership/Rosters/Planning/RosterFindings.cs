@@ -6,7 +6,10 @@ public sealed record RosterProblem(int Line, string? Column, string What)
     /// <summary>Leaving its line out ends it.</summary>
     public bool IsOfRow { get; init; }
 
-    public override string ToString() => Column is null ? $"Line {Line}: {What}" : $"Line {Line}, column {Column}: {What}";
+    /// <summary>Set where it is about several lines together.</summary>
+    public string? Place { get; init; }
+
+    public override string ToString() => $"{Place ?? $"Line {Line}"}{(Column is null ? "" : $", column {Column}")}: {What}";
 }
 
 /// <summary>An answer that one press gives.</summary>
@@ -62,13 +65,21 @@ internal sealed class RosterFindings(IReadOnlyDictionary<string, string> answers
     public static string KeyOf(int line) => $"line:{line}";
 
     /// <summary>"Lines 3, 4, 6: …".</summary>
-    public static string At(IReadOnlyList<int> lines, string what) => lines.Count switch
+    public static string At(IReadOnlyList<int> lines, string what) => lines.Count == 0 ? what : $"{PlaceOf(lines)}: {what}";
+
+    private static string PlaceOf(IReadOnlyList<int> lines) => lines.Count switch
     {
-        0 => what,
-        1 => $"Line {lines[0]}: {what}",
-        <= MaxLinesNamed => $"Lines {string.Join(", ", lines)}: {what}",
-        _ => $"Lines {string.Join(", ", lines.Take(MaxLinesNamed))} and {lines.Count - MaxLinesNamed:N0} more: {what}",
+        1 => $"Line {lines[0]}",
+        <= MaxLinesNamed => $"Lines {string.Join(", ", lines)}",
+        _ => $"Lines {string.Join(", ", lines.Take(MaxLinesNamed))} and {lines.Count - MaxLinesNamed:N0} more",
     };
+
+    /// <summary>One problem for several lines, which are given in order.</summary>
+    public void Problem(IReadOnlyList<int> lines, string what)
+    {
+        var isRun = lines.Count > 2 && lines[^1] - lines[0] == lines.Count - 1;
+        problems.Add(new(lines[0], null, what) { Place = isRun ? $"Lines {lines[0]} to {lines[^1]}" : PlaceOf(lines) });
+    }
 
     public void Problem(int line, string? column, string what) => problems.Add(new(line, column, what) { IsOfRow = true });
 

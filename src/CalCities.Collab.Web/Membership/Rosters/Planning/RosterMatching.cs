@@ -30,12 +30,33 @@ internal sealed class RosterMatching(RosterSheet sheet, ImmutableArray<RosterLin
             return [];
         }
 
-        var matched = lines.TakeWhile(_ => !findings.IsFull).Select(MatchOf).OfType<MatchedLine>().ToList();
+        var shared = RefuseSharedAddresses();
+        var matched = lines.Where(line => !shared.Contains(line.Line)).TakeWhile(_ => !findings.IsFull)
+            .Select(MatchOf).OfType<MatchedLine>().ToList();
         // A row that is still open may be the one that tells a person's city.
         if (matched.Count < lines.Length)
             return [.. matched];
         var placed = matched.Where(line => !NeedsCity(line)).Select(line => line.Member).ToHashSet();
         return [.. matched.TakeWhile(_ => !findings.IsFull).Select(line => placed.Contains(line.Member) ? line : WithCity(line))];
+    }
+
+    /// <summary>A council's common mailbox would make its members one account. Returns the lines that have such an address.</summary>
+    private HashSet<int> RefuseSharedAddresses()
+    {
+        HashSet<int> shared = [];
+        var withAddress = lines.Where(line => line["member"] is "" && EmailAddress.Read(line["email"]) is not null);
+        foreach (var rows in withAddress.GroupBy(line => line["email"], StringComparer.OrdinalIgnoreCase))
+        {
+            var names = rows.Select(line => line.Name).Where(name => name is not "").Distinct(StringComparer.OrdinalIgnoreCase).Count();
+            if (names < 2)
+                continue;
+            List<int> numbers = [.. rows.Select(line => line.Line)];
+            findings.Problem(numbers, $"{names} different names share the address {rows.Key}. Each person needs their own, since it "
+                + "signs them in. If this is one person, write the name the same way each time.");
+            shared.UnionWith(numbers);
+        }
+
+        return shared;
     }
 
     /// <summary>The member whom a row names by id, else by address.</summary>
