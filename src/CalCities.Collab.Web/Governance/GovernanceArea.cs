@@ -1,3 +1,4 @@
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Conferences;
 using CalCities.Collab.Elections;
@@ -23,6 +24,7 @@ internal static class GovernanceArea
             .AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Finished)));
         builder.Services.AddSingleton<Threads.IDecidedMotions, DecidedMotions>().AddSingleton<StanceEmails>();
         builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<PublicMinutes>().AddSingleton<Usher>();
+        builder.Services.AddSingleton<HoldingsReader>().AddSingleton<LeavingOffice>();
     }
 
     public static void MapGovernance(this WebApplication app)

@@ -48,6 +48,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClass
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
             "/elections/secret-president", "/groups/eq?do=announce",
             "/threads/sb594-landfills/edit", "/admin/accounts/merge?from=eq-member-01&into=eq-member-02",
+            "/admin/accounts/left?member=eq-member-01",
             "/deadlines", "/admin/review?area=hced", "/admin/areas/hced", "/bills?area=hced", "/admin/positions/import",
             "/admin/library/changes", "/admin/week",
             $"/hearings/CX16-{Kernel.California.Day(TestClock.Now):o}/suspense?bills=league", "/hearings/reporters",

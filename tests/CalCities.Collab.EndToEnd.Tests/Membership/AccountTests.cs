@@ -220,6 +220,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     private static async Task SignOut(Visitor visitor)
     {
         await visitor.Page.GotoAsync("/me");
+        await visitor.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Keep my passkeys" }).CheckAsync();
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign out everywhere" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in with a passkey" })).ToBeVisibleAsync();
     }

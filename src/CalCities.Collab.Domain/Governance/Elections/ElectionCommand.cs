@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Elections;
@@ -12,6 +13,15 @@ public abstract record ElectionCommand : ICommand
     ImmutableArray<StreamId> ICommand.Needs => [.. Named().Where(stream => StreamId.TryParse(stream.ToString(), out _))];
 
     bool ICommand.NeedsParents => this is not (Plan or MakeKey or PassTrial or EnterShare);
+
+    /// <summary>A step that puts nominees forward asks their accounts whether they are suspended.</summary>
+    ImmutableArray<StreamId> ICommand.NeedsBeside(Fact? own)
+    {
+        if (own is not ElectionFact election || !((ICommand)this).NeedsParents)
+            return [];
+        var nominees = this is Accept or Acclaim or Open or Declare ? election.Nominees : [];
+        return [.. election.Parents(), .. nominees.Select(nominee => nominee.Stream)];
+    }
 
     /// <summary>Creates or corrects it. Once voting has opened only titles and the term can change, and after the end the term.</summary>
     [Kind("elections.plan-election")]
@@ -32,6 +42,10 @@ public abstract record ElectionCommand : ICommand
 
     [Kind("elections.withdraw")]
     public sealed record Withdraw(int Nominee) : ElectionCommand;
+
+    /// <summary>Withdraws the nominations of someone who has left office, unless the votes are counted. By the hub's rule alone.</summary>
+    [Kind("elections.withdraw-departed")]
+    public sealed record WithdrawDeparted(MemberId Member) : ElectionCommand;
 
     /// <summary>Declares these nominees elected: all who are unopposed, as the officer saw them.</summary>
     [Kind("elections.acclaim")]

@@ -16,6 +16,8 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             return ElectionRefusals.NoSuchElection;
         if (command is ElectionCommand.Close or ElectionCommand.Remind && context.Actor is Actor.Policy)
             return RoundRules.WhenDue(state, command, context);
+        if (command is ElectionCommand.WithdrawDeparted departed)
+            return NominationRules.WithdrawDeparted(state, departed.Member, context.Actor);
         if (context.Actor is not Actor.Person by)
             return ElectionRefusals.OnlyOfficers;
         if (Validate(state, command, by, plan, context) is { } refusal)
@@ -48,6 +50,8 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.EndEarly => state.Current is null ? ResultRules.Finished(state) : ElectionRefusals.Changed,
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
+        if (decision.Events is [var first, ..] && NominationRules.ValidateAccounts(state, first, context) is { } suspended)
+            return suspended;
         if (decision.Events is [var step, ..]
             && (OfficeRules.Validate(state, step, context) ?? SecondVoteRules.ValidateBypassing(state, step, context)) is { } unfair)
             return unfair;

@@ -45,6 +45,8 @@ public static class ElectionRefusals
         "Nominations closed when voting opened, or that office is filled.");
     public static readonly Refusal NotEligible = new("NotEligible",
         "Nominate someone who has a seat in this group and isn’t an inspector.");
+    public static readonly Refusal AccountSuspended = new("AccountSuspended",
+        "This person has left office, or their account is suspended. Nominate someone else, or ask league staff to reinstate it first.");
     public static readonly Refusal OneOffice = new("OneOffice", "One person stands for one office. Withdraw the other nomination first.");
     public static readonly Refusal TooManyNominees = new("TooManyNominees",
         $"An election takes {NominationRules.MaxNominees} nominations. Hold another for the remaining offices.");
@@ -95,4 +97,11 @@ public static class ElectionRefusals
         "The winner wasn’t elected in an earlier vote for that office. This one needed ballots from most voters and at least "
         + $"{OfficeRules.LeastBallots}, or, outside a meeting, a closing time a full day away. Void this round, and open another.");
     public static readonly Refusal BadReason = new("BadReason", $"Say why, in up to {RoundRules.MaxReasonLength} characters.");
+
+    public static Refusal NomineeSuspended(string name) => new("NomineeSuspended",
+        $"{name} has left office, or their account is suspended. League staff can withdraw the nomination, or reinstate the account.");
+
+    public static Refusal WinnerSuspended(string name) => new("WinnerSuspended",
+        $"{name} has left office, or their account is suspended, so they can’t be declared elected. Ask league staff to reinstate the "
+        + "account. Or void this round, have the nomination withdrawn, and vote again.");
 }

@@ -29,6 +29,9 @@ public sealed class ElectionRights : IRights
     public static readonly Right Answer = new("one's own nomination", ActorKinds.Oneself | ActorKinds.Staff | ActorKinds.CommitteeClerk,
         ElectionRefusals.OnlyTheNominee, "elections.accept", "elections.withdraw");
 
+    public static readonly Right WithdrawDeparted =
+        new("its nominee has left office", ActorKinds.Rule, ElectionRefusals.OnlyTheNominee, "elections.withdraw-departed");
+
     public static readonly Right Vote =
         new("an elector", Voters | ActorKinds.CityClerk, ElectionRefusals.NoVote, "elections.cast", "elections.cast-secret");
 
@@ -47,7 +50,7 @@ public sealed class ElectionRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        Run, Close, RunAsElected, SecondVoid, Nominate, Answer, Vote, VoteAsAlternate, Inspect, HoldKey, See,
+        Run, Close, RunAsElected, SecondVoid, Nominate, Answer, WithdrawDeparted, Vote, VoteAsAlternate, Inspect, HoldKey, See,
     ];
 
     /// <param name="officers">Those who hold an elected office in the group now.</param>
@@ -84,7 +87,7 @@ public sealed class ElectionRights : IRights
     {
         if (plan.ByCity && plan.Group != GroupId.Assembly)
             return profile.Duty == Duty.CityClerk ? profile.Home?.Value : null;
-        if (handed.Exists(vote => vote.Holder == member))
+        if (handed.Exists(vote => vote.Holder == member && vote.Alternate != member))
             return null;
         if (handed.Find(vote => vote.Alternate == member) is { } taken && VoteAsAlternate.Allows(profile.To(plan.Group)))
             return plan.ByCity ? profile.Home?.Value : taken.Holder.Value;

@@ -12,6 +12,8 @@ public static class NominationRules
         var plan = state.Plan!;
         if (!state.TakesNominations || state.SeatsLeft(c.Office) == 0)
             return ElectionRefusals.NominationsClosed;
+        if (context.GetFact<SuspendedFact>(c.Member.Stream) is not null)
+            return ElectionRefusals.AccountSuspended;
         if (context.GetFact<MemberFact>(c.Member.Stream)?.Profile is not { } nominee || plan.Inspectors.Contains(c.Member)
             || nominee.RoleIn(plan.Group) is not (Role.Member or Role.Chair or Role.ViceChair or Role.Delegate))
             return ElectionRefusals.NotEligible;
@@ -66,6 +68,42 @@ public static class NominationRules
         if (nominee.State == NomineeState.Elected || state.Current is { State: RoundState.Closed })
             return ElectionRefusals.TooLateToWithdraw;
         return new ElectionEvent.Withdrawn(c.Nominee);
+    }
+
+    internal static Decision<ElectionEvent> WithdrawDeparted(Election state, MemberId member, Actor actor)
+    {
+        if (ElectionRights.WithdrawDeparted.Validate(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        return Decision<ElectionEvent>.Accept([.. Withdrawable(state, member).Select(one => new ElectionEvent.Withdrawn(one.Number))]);
+    }
+
+    /// <summary>Someone's nominations that can still be withdrawn.</summary>
+    public static IEnumerable<Nominee> Withdrawable(Election state, MemberId member) =>
+        state.Report is not null || state.Current is { State: RoundState.Closed }
+            ? []
+            : state.Nominees.Where(one => one.Member == member && one.State is NomineeState.Nominated or NomineeState.Accepted);
+
+    internal static ImmutableArray<MemberId> Standing(Election state) =>
+        [.. state.Nominees.Where(one => one.State != NomineeState.Withdrawn).Select(one => one.Member).Distinct()];
+
+    /// <summary>Judges a step that the other rules allow: nobody who is suspended accepts, goes on a ballot or is elected.</summary>
+    internal static Refusal? ValidateAccounts(Election state, ElectionEvent step, DecisionContext context)
+    {
+        IEnumerable<int> putForward = step switch
+        {
+            ElectionEvent.Accepted e => [e.Nominee],
+            ElectionEvent.Acclaimed e => e.Nominees,
+            ElectionEvent.Opened e when state.Plan!.Question is null => e.Races.SelectMany(race => race.Candidates),
+            ElectionEvent.Declared e => e.Elected,
+            _ => [],
+        };
+        var suspended = putForward.Select(number => state.Find(number)!)
+            .FirstOrDefault(nominee => context.GetFact<SuspendedFact>(nominee.Member.Stream) is not null);
+        if (suspended is null)
+            return null;
+        return step is ElectionEvent.Declared
+            ? ElectionRefusals.WinnerSuspended(suspended.Name)
+            : ElectionRefusals.NomineeSuspended(suspended.Name);
     }
 
     private static bool Stands(Election state, MemberId member) =>

@@ -22,6 +22,7 @@ public static class OfficeRules
     internal static ElectionFact FactOf(Election state, ElectionPlan plan) => new(plan.Group, plan.Meeting)
     {
         Offices = [.. OfficesOf(plan).Union(state.Rounds.SelectMany(round => round.Offices))],
+        Nominees = state.Report is null ? NominationRules.Standing(state) : [],
         HasBegun = state.IsFrozen,
         HasEnded = state.Report is not null,
         Defeats = state.Report is null ? [] : [.. Defeats(state, state.Rounds)],

@@ -33,6 +33,8 @@ public abstract partial record MeetingCommand : ICommand
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
         AnnounceDisputes { Of.IsAcceptable: true } c => [c.Of.Stream],
         Nominate c => [.. NeedsOf(c.Member)],
+        AnswerNomination c => [.. NeedsOf(c.Member)],
+        PutCandidate c => [.. NeedsOf(c.Member)],
         MakeMotion c => [.. ReferralRules.NeedsOf(c)],
         CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
         ProposeCorrection c => [.. CorrectionRules.NeedsOf(c.Fact)],

@@ -39,6 +39,10 @@ public abstract record RoundCommand : ICommand
     [Kind("applications.withdraw")]
     public sealed record Withdraw : RoundCommand;
 
+    /// <summary>Withdraws the application of someone who has left office. By the hub's rule alone.</summary>
+    [Kind("applications.withdraw-departed")]
+    public sealed record WithdrawDeparted(MemberId Member) : RoundCommand;
+
     /// <summary>This desk does not appoint them: the next gets the application, and after the last they are not placed.</summary>
     [Kind("applications.pass")]
     public sealed record Pass(MemberId Member, Appointer By) : RoundCommand;

@@ -37,6 +37,7 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
             RoundCommand.MoveDeadline c => new RoundEvent.DeadlineMoved(c.LastDay),
             RoundCommand.Apply c => Apply(state, plan, c, context),
             RoundCommand.Withdraw => Withdraw(state, ((Actor.Person)context.Actor).Member),
+            RoundCommand.WithdrawDeparted c => WithdrawDeparted(state, c.Member),
             RoundCommand.Pass c => Pass(state.Find(c.Member), c),
             RoundCommand.Appoint c => Appoint(plan, state.Find(c.Member), c, context.Time),
             RoundCommand.UndoApproval c => JoinRequests.UndoApproval(state.Find(c.Member), c, context),
@@ -50,6 +51,7 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
 
     private static Refusal? Forbidden(RoundPlan? plan, RoundCommand command, Actor actor) => (command, actor) switch
     {
+        (RoundCommand.WithdrawDeparted, _) => RoundRights.WithdrawDeparted.Validate(Relations.Of(actor)),
         (RoundCommand.Settle, _) => RoundRights.Settle.Validate(Relations.Of(actor)),
         (RoundCommand.Apply c, Actor.Person person) => RoundRights.Apply.Validate(person.Profile.To(c.City)),
         (RoundCommand.AskToJoin c, Actor.Person person) => RoundRights.Apply.Validate(person.Profile.To(c.City)),
@@ -112,6 +114,11 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
 
     private static Decision<RoundEvent> Withdraw(RoundView state, MemberId member) =>
         state.Find(member) is { Progress: Progress.Waiting } ? new RoundEvent.Withdrawn(member) : RoundRefusals.MovedOn;
+
+    private static Decision<RoundEvent> WithdrawDeparted(RoundView state, MemberId member) =>
+        state.Find(member) is { Progress: Progress.Waiting }
+            ? new RoundEvent.Withdrawn(member) { HasLeft = true }
+            : Decision<RoundEvent>.Accept();
 
     private static Decision<RoundEvent> Pass(Applicant? applicant, RoundCommand.Pass c)
     {

@@ -27,7 +27,12 @@ public abstract record RoundEvent
     public sealed record ApprovalUndone(MemberId Member, GroupId Group) : RoundEvent;
 
     [Kind("applications.withdrawn.v1")]
-    public sealed record Withdrawn(MemberId Member) : RoundEvent;
+    public sealed record Withdrawn(MemberId Member) : RoundEvent
+    {
+        /// <summary>The hub withdrew it, because the applicant left office.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool HasLeft { get; init; }
+    }
 
     [Kind("applications.passed-on.v1")]
     public sealed record PassedOn(MemberId Member, Reviewer To) : RoundEvent;
@@ -56,6 +61,7 @@ public abstract record RoundEvent
     public (MemberId Applicant, string Words)? News() => this switch
     {
         Applied { Application: var sent } => (sent.Member, $"Received. It goes first to the {sent.Route[0].Name}."),
+        Withdrawn { HasLeft: true } e => (e.Member, "It was withdrawn when league staff recorded that you had left office."),
         Withdrawn e => (e.Member, "You withdrew your application."),
         PassedOn e => (e.Member, $"No seat yet. It is now with the {e.To.Name}."),
         Appointed e => (e.Member, $"You are appointed {e.Offer.InWords(e.GroupName)}."),

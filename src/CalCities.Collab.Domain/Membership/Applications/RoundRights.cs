@@ -20,12 +20,15 @@ public sealed class RoundRights : IRights
 
     public static readonly Right Settle = new("chosen", ActorKinds.Rule, RoundRefusals.OnlyTheGroup, "applications.settle");
 
+    public static readonly Right WithdrawDeparted =
+        new("its applicant has left office", ActorKinds.Rule, RoundRefusals.OnlyStaff, "applications.withdraw-departed");
+
     public static readonly Right Read = new("an application, one's own or on one's desk now or before",
         ActorKinds.Oneself | ActorKinds.AppointingOfficer | ActorKinds.Staff, RoundRefusals.OnlyItsOfficer, "see round");
 
     public static readonly Right See = new("its title, groups and days", Relations.Anyone, KernelRefusals.NoStanding, "see round");
 
-    public static ImmutableArray<Right> Rows { get; } = [Manage, Apply, Withdraw, Decide, Settle, Read, See];
+    public static ImmutableArray<Right> Rows { get; } = [Manage, Apply, Withdraw, Decide, Settle, WithdrawDeparted, Read, See];
 
     public static bool MayManage(Profile profile) => Manage.Allows(Relations.Of(profile));
 

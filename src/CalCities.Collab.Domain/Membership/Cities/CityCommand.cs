@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Cities;
@@ -7,9 +8,17 @@ public abstract record CityCommand : ICommand
 {
     private CityCommand() { }
 
+    /// <inheritdoc cref="GroupCommand.Replaces"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Replaces { get; init; }
+
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
-        Designate c => [.. c.All.Select(member => member.Stream).Where(stream => StreamId.TryParse(stream.ToString(), out _)).Distinct().Take(CityDecider.MaxAlternates + 1)],
+        Designate c =>
+        [
+            GroupId.Assembly.Stream,
+            .. c.All.Select(member => member.Stream).Where(stream => stream.IsWellFormed()).Distinct().Take(CityDecider.MaxAlternates + 1),
+        ],
         Move c when c.Division.Stream.IsWellFormed() => [c.Division.Stream],
         _ => [],
     };

@@ -39,7 +39,26 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
 
     public static City Initial => new City.Unregistered();
 
-    public static Decision<CityEvent> Decide(City state, CityCommand command, DecisionContext context) =>
+    public static Decision<CityEvent> Decide(City state, CityCommand command, DecisionContext context)
+    {
+        var decided = Rule(state, command, context);
+        if (command.Replaces is null || decided.Events.IsEmpty || state is not City.Registered city)
+            return decided;
+        var entered = Edits.TextOf(command with { Replaces = null });
+        return Edits.WouldOverwrite(command.Replaces, Edits.TextOf(Saved(city, command)), entered) ? Edits.SavedMeanwhile : decided;
+    }
+
+    /// <summary>The saved setting that a command replaces, as the command that would set it; null where none is saved.</summary>
+    private static CityCommand? Saved(City.Registered city, CityCommand command) => command switch
+    {
+        CityCommand.Rename => new CityCommand.Rename(city.Known.Name),
+        CityCommand.Move => new CityCommand.Move(city.Known.Division),
+        CityCommand.Designate when city.Delegation is { } now =>
+            new CityCommand.Designate(now.Delegate, now.Alternates, now.CouncilActedOn),
+        _ => null,
+    };
+
+    private static Decision<CityEvent> Rule(City state, CityCommand command, DecisionContext context) =>
         (state, command) switch
         {
             (_, not CityCommand.Designate) when CityRights.Manage.Validate(Relations.Of(context.Actor)) is { } refusal => refusal,
@@ -118,11 +137,15 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
     private static Decision<CityEvent> Designate(City.Registered s, CityCommand.Designate c, DecisionContext context)
     {
         ImmutableArray<MemberId> alternates = c.Alternates.IsDefault ? [] : c.Alternates;
+        // The same delegation is entered again to seat someone whose seat has ended since.
+        var areSeated = context.GetFact<GroupFact>(GroupId.Assembly.Stream) is not { } assembly
+            || c.All.All(member => member.Value is { } key && assembly.Seats.ContainsKey(key));
         return !s.Known.IsMember ? CityRefusals.NotAMember
             : alternates.Length > MaxAlternates || c.All.Distinct().Count() != c.All.Length ? CityRefusals.TooManyAlternates
             : c.All.Any(member => context.GetFact<MemberFact>(member.Stream)?.Profile.Home != s.Id) ? CityRefusals.NotOfTheCity
             : c.CouncilActedOn > California.Day(context.Time) ? CityRefusals.CouncilActsFirst
-            : s.Delegation is { } now && now.Delegate == c.Delegate && now.Alternates.SequenceEqual(alternates) && now.CouncilActedOn == c.CouncilActedOn ? Decision<CityEvent>.Accept()
+            : areSeated && s.Delegation is { } now && now.Delegate == c.Delegate && now.Alternates.SequenceEqual(alternates)
+                && now.CouncilActedOn == c.CouncilActedOn ? Decision<CityEvent>.Accept()
             : new CityEvent.Designated(c.Delegate, alternates, c.CouncilActedOn, [.. (s.Delegation?.All ?? []).Except(c.All)]);
     }
 }

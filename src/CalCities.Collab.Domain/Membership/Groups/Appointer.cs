@@ -32,6 +32,9 @@ public readonly record struct Appointer(string Value)
 
     public bool IsCity => Value?.StartsWith("city.", StringComparison.Ordinal) == true;
 
+    /// <summary>Null unless it is a city.</summary>
+    public CityId? AsCity() => IsCity ? new CityId(Value["city.".Length..]) : null;
+
     /// <summary>The lists that are no group's.</summary>
     public bool IsList => this == President || this == Officers || this == AtLarge || this == TenLargest;
 

@@ -37,14 +37,14 @@ internal static class ElectedOfficers
         var wins = context.GetFact<ElectionFact>(c.Election.Stream)?.Wins ?? [];
         var defeated = c.Officers.RemoveRange(missed).RemoveAll(one => !IsAmong(body.Known.Defeats, one) || IsAmong(wins, one));
         var seated = new GroupEvent.OfficersSeated(c.Election, [], missed) { Defeated = defeated.IsEmpty ? null : defeated };
-        return Seat(body, body, c.Officers.RemoveRange(missed).RemoveRange(defeated), seated);
+        return SeatUnlessSuspended(body, body, c.Officers.RemoveRange(missed).RemoveRange(defeated), seated, context);
     }
 
     /// <summary>
     /// A meeting tells all its winners each time, so they follow those who were in office before it. Once an office has changed
     /// hands for another reason, nobody is put back, and a corrected winner replaces only the one who was seated by mistake.
     /// </summary>
-    public static Decision<GroupEvent> Seat(Body.Founded body, GroupCommand.SeatFromMeeting c)
+    public static Decision<GroupEvent> Seat(Body.Founded body, GroupCommand.SeatFromMeeting c, DecisionContext context)
     {
         var defeats = body.Known.Defeats.Except(c.Was.Defeats).Where(defeat => !c.Now.Winners.Any(won => IsAmong([defeat], won)));
         var noted = new GroupEvent.DefeatsNoted([.. defeats.Union(c.Now.Defeats).TakeLast(OfficeClaims.MaxDefeats)]);
@@ -57,10 +57,29 @@ internal static class ElectedOfficers
         var winners = former is not null ? c.Now.Winners : c.Now.Winners.RemoveRange(c.Was.Winners).RemoveAll(WasFilledSince);
         var seated = new GroupEvent.OfficersSeated(null, [], winners.RemoveAll(one => Votes(body, one.Member))) { Former = former };
         var before = former is null ? body : Restored(body, former);
-        return Decision<GroupEvent>.Accept([noted, .. Seat(body, before, winners.RemoveRange(seated.Missed), seated).Events]);
+        var seating = SeatUnlessSuspended(body, before, winners.RemoveRange(seated.Missed), seated, context);
+        return Decision<GroupEvent>.Accept([noted, .. seating.Events]);
 
         bool WasFilledSince(ElectedOfficer won) => c.Was.Winners.Any(was => was.Office().IsSameAs(won.Office())
             && !Serving(body.Officers, body.Seats).Any(held => held.Member == was.Member && held.HasTitleOf(was)));
+    }
+
+    /// <summary>A suspension takes no office from a winner who already holds it, as when a meeting tells its winners again.</summary>
+    private static Decision<GroupEvent> SeatUnlessSuspended(
+        Body.Founded now, Body.Founded body, ImmutableArray<ElectedOfficer> winners, GroupEvent.OfficersSeated seated,
+        DecisionContext context)
+    {
+        var serving = Serving(now.Officers, now.Seats);
+        List<GroupEvent> passedOver = [];
+        foreach (var winner in winners.Where(won => !serving.Any(held => held.Member == won.Member && held.HasTitleOf(won))).ToList())
+        {
+            if (Departures.PassOverIfSuspended(winner.Member, $"did not take office as {winner.Title}", context) is not { } passed)
+                continue;
+            passedOver.Add(passed);
+            winners = winners.Remove(winner);
+        }
+
+        return Decision<GroupEvent>.Accept([.. passedOver, .. Seat(now, body, winners, seated).Events]);
     }
 
     /// <param name="now">The group as it is.</param>

@@ -8,6 +8,9 @@ public sealed record ElectionFact(GroupId Group, MeetingId? Meeting) : Fact
     /// <summary>The offices that it fills, also under the titles that they had on a ballot.</summary>
     public ImmutableArray<ElectiveOffice> Offices { get; init; } = [];
 
+    /// <summary>Until it has ended: who is nominated and hasn't withdrawn.</summary>
+    public ImmutableArray<MemberId> Nominees { get; init; } = [];
+
     /// <summary>Voting has opened, or someone is elected.</summary>
     public bool HasBegun { get; init; }
 

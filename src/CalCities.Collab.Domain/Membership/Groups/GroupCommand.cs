@@ -12,15 +12,36 @@ public abstract record GroupCommand : ICommand
 {
     private GroupCommand() { }
 
+    /// <summary>The setting that its sender saw (<see cref="Edits.TextOf"/>). Null replaces whatever is saved.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Replaces { get; init; }
+
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Merge c when StreamId.TryParse(c.Into.Stream.ToString(), out var into) => [into],
         Join c => [c.City.Stream],
         NameLobbyist { Lobbyist.Member: { } member } when member.Stream.IsWellFormed() => [member.Stream],
-        SeatElected c => [c.Election.Stream],
+        SeatElected c => [c.Election.Stream, .. AccountsOf(c.Officers.Select(officer => officer.Member))],
+        SeatFromMeeting c => [.. AccountsOf(c.Now.Winners.Select(winner => winner.Member))],
+        FillSeat c => [.. AccountsOf([c.Member])],
+        Appoint c => [.. AccountsOf([c.Member])],
+        SeatApplicant c => [.. AccountsOf([c.Member])],
+        VacateSeat c => [.. AccountsOf([c.Member])],
+        NameSecretary { Member: { } member } => [.. AccountsOf([member])],
+        EndSeats c => [.. AccountsOf([c.Member])],
         NoteElection c => [c.Election.Stream],
         _ => [],
     };
+
+    bool ICommand.NeedsParents => this is BeginTerm or MarkNextRoster;
+
+    /// <summary>A term asks the accounts on its roster whether they are suspended, and only the group knows which those are.</summary>
+    ImmutableArray<StreamId> ICommand.NeedsBeside(Fact? own) => this is BeginTerm or MarkNextRoster && own is GroupFact group
+        ? [.. AccountsOf(group.NextSeats.Keys.Select(member => new MemberId(member)))]
+        : [];
+
+    private static IEnumerable<StreamId> AccountsOf(IEnumerable<MemberId> members) =>
+        members.Select(member => member.Stream).Where(stream => stream.IsWellFormed()).Distinct();
 
     [Kind("groups.found")]
     public sealed record Found(string Name, GroupKind Kind, string Scope) : GroupCommand;
@@ -78,6 +99,14 @@ public abstract record GroupCommand : ICommand
 
     [Kind("groups.vacate-seat")]
     public sealed record VacateSeat(MemberId Member) : GroupCommand;
+
+    /// <summary>Ends the seats of someone who has left office, in this term and the next. By the hub's rule alone.</summary>
+    [Kind("groups.end-seats")]
+    public sealed record EndSeats(MemberId Member) : GroupCommand;
+
+    /// <summary>Gives back what <see cref="EndSeats"/> ended, where it is still free. By the hub's rule alone.</summary>
+    [Kind("groups.restore-seats")]
+    public sealed record RestoreSeats(MemberId Member, string DisplayName) : GroupCommand;
 
     /// <summary>Gives the seat of a person's second account to their first, in this term and the next.</summary>
     [Kind("groups.move-seat")]

@@ -35,6 +35,12 @@ public abstract record Body
 
         /// <summary>Set from the seating of a meeting's winners until an office changes hands for another reason.</summary>
         public FormerOfficers? Former { get; init; }
+
+        /// <summary>What those who left office held here, in case that was a mistake.</summary>
+        public ImmutableDictionary<MemberId, FormerSeats> Departed { get; init; } = [];
+
+        /// <inheritdoc cref="GroupView.Lobbyist" />
+        public Lobbyist? Lobbyist { get; init; }
     }
 
     public sealed record Ended(GroupFact Known) : Body;
@@ -62,8 +68,11 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
 
     public static Body Initial => new Body.Unfounded();
 
-    public static Decision<GroupEvent> Decide(Body state, GroupCommand command, DecisionContext context) =>
-        SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, context)));
+    public static Decision<GroupEvent> Decide(Body state, GroupCommand command, DecisionContext context)
+    {
+        var decided = GroupSettings.UnlessSavedMeanwhile(state, command, Rule(state, command, context));
+        return SittingMeetings.Tell(state, Secretaries.Follow(state, command, decided));
+    }
 
     private static Decision<GroupEvent> Rule(Body state, GroupCommand command, DecisionContext context) =>
         (state, command) switch
@@ -73,7 +82,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Unfounded, GroupCommand.Found c) => Found(c),
             (_, GroupCommand.Found) => GroupRefusals.AlreadyFounded,
             (Body.Unfounded, _) => GroupRefusals.NotFounded,
-            (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, context.Actor)),
+            (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, context)),
             (_, GroupCommand.NoteMeeting c) => SittingMeetings.Note(state, c),
             (_, GroupCommand.NoteElection c) => OfficeClaims.Note(state, c.Election, context),
             (Body.Founded g, GroupCommand.ApplyPrivacyDefaults) => Decision<GroupEvent>.Accept(SeatPrivacyRules.Defaults(g.Known)),
@@ -97,7 +106,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupCommand.SetSeatPrivacy c) => SeatPrivacyRules.SetSeat(g.Known, Sender(context), c.IsHidden),
             (Body.Founded g, GroupCommand.ShowOffice c) => SeatPrivacyRules.ShowOffice(g, Sender(context), c.IsShown),
             (Body.Founded g, GroupCommand.AgreeToBeNamed c) => SeatPrivacyRules.AgreeToBeNamed(g.Known, Sender(context), c.Thread),
-            (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member),
+            (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member, context),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
             (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
             (Body.Founded g, GroupCommand.RequireApproval c) => Joining.RequireApproval(g.Known, c.Required),
@@ -107,6 +116,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupCommand.Join c) => Joining.Join(g, (Actor.Person)context.Actor, context.GetFact<CityFact>(c.City.Stream)),
             (Body.Founded g, GroupCommand.Leave) => Joining.Leave(g, Sender(context)),
 
+            (Body.Founded g, GroupCommand.FillSeat c)
+                when Departures.ValidateGaining(c.Member, SeatOf(g, c.Member), c.Role, context) is { } refusal => refusal,
             (Body.Founded g, GroupCommand.FillSeat c) when SeatOf(g, c.Member) is { } held && held.Role == c.Role => Decision<GroupEvent>.Accept(),
             (Body.Founded { Known.Kind: GroupKind.GeneralAssembly }, GroupCommand.FillSeat c) when new Held(c.Role, null, null).Counts => GroupRefusals.OnlyCitiesVote,
             (Body.Founded { Seats.Count: >= MaxSeats } g, GroupCommand.FillSeat c) when SeatOf(g, c.Member) is null => GroupRefusals.Full,
@@ -114,16 +125,20 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
 
             (Body.Founded g, GroupCommand.SeatDelegation c) => SeatDelegation(g, c),
             (Body.Founded g, GroupCommand.SeatElected c) => ElectedOfficers.Seat(g, c, context),
-            (Body.Founded g, GroupCommand.SeatFromMeeting c) => ElectedOfficers.Seat(g, c),
+            (Body.Founded g, GroupCommand.SeatFromMeeting c) => ElectedOfficers.Seat(g, c, context),
             (Body.Founded g, GroupCommand.MoveSeat c) => SeatMoves.Move(g, c),
+            (Body.Founded g, GroupCommand.EndSeats c) => Departures.End(g, c.Member, context),
+            (Body.Founded g, GroupCommand.RestoreSeats c) => Departures.Restore(g, c),
 
             (Body.Founded { Next: null }, GroupCommand.Appoint { NextTerm: true } or GroupCommand.VacateNext) => GroupRefusals.NoTermPlanned,
-            (Body.Founded g, GroupCommand.Appoint c) => Appoint(g, c, context.Actor),
-            (Body.Founded g, GroupCommand.VacateSeat c) => SeatOf(g, c.Member) is null ? GroupRefusals.SeatVacant : new GroupEvent.SeatVacated(c.Member),
+            (Body.Founded g, GroupCommand.Appoint c) => AppointUnlessSuspended(g, c, context),
+            (Body.Founded g, GroupCommand.VacateSeat c) => SeatOf(g, c.Member) is null
+                ? GroupRefusals.SeatVacant
+                : Decision<GroupEvent>.Accept(Departures.Vacate(g, c.Member, context)),
             (Body.Founded g, GroupCommand.VacateNext c) => NextSeatOf(g, c.Member) is null ? GroupRefusals.SeatVacant : new GroupEvent.NextVacated(c.Member),
 
             (Body.Founded g, GroupCommand.PlanTerm c) => Terms.Plan(g, c, context),
-            (Body.Founded g, GroupCommand.MarkNextRoster c) => Terms.MarkComplete(g, c.IsComplete),
+            (Body.Founded g, GroupCommand.MarkNextRoster c) => Terms.MarkComplete(g, c.IsComplete, context),
             (Body.Founded g, GroupCommand.BeginTerm c) => Terms.Begin(g, c, context),
 
             (Body.Founded g, GroupCommand.Merge c) => c.Into == g.Id || !c.Into.Stream.IsWellFormed() ? GroupRefusals.IntoItself
@@ -191,13 +206,20 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
-            (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting or GroupEvent.LobbyistNamed) => state,
+            (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting) => state,
+            (Body.Founded, GroupEvent.PassedOver or GroupEvent.DelegateMissing) => state,
+            (Body.Founded g, GroupEvent.LobbyistNamed e) => g with { Lobbyist = e.Lobbyist },
+            (Body.Founded g, GroupEvent.MemberDeparted e) => g with { Departed = g.Departed.SetItem(e.Member, e.Held) },
             (Body.Founded or Body.Ended, GroupEvent.RosterPrivacySet or GroupEvent.PrivacyDefaultsApplied) => state,
             (Body.Founded, GroupEvent.SeatPrivacySet or GroupEvent.OfficeShown or GroupEvent.NamingAgreed) => state,
             (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.ElectionNoted e) => g with { Known = g.Known with { Claims = e.Claims, Defeats = e.Defeats } },
-            (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
+            (Body.Founded g, GroupEvent.TermBegun e) => g with
+            {
+                Next = null,
+                Departed = g.Departed.ToImmutableDictionary(one => one.Key, one => one.Value.InNextTerm(e.HeldOver)),
+            },
             (Body.Founded g, GroupEvent.OfficersSeated e) => g with { Officers = e.Officers, Former = e.Former },
             (Body.Founded g, GroupEvent.DefeatsNoted e) => g with { Known = g.Known with { Defeats = e.Defeats } },
             (Body.Founded g, GroupEvent.TitlesMoved e) => g with { Officers = SeatMoves.TitlesAfter(g.Officers, e) },
@@ -214,6 +236,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             Officers = ElectedOfficers.Serving(g.Officers, g.Seats),
             HasNextTerm = g.Next is not null,
             Seats = g.Seats,
+            NextSeats = g.Next?.Seats ?? g.Known.NextSeats,
             Vacancies = VacanciesIn(g.Allotments, g.Seats),
         },
         Body.Ended g => g.Known,
@@ -255,7 +278,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Validate(Relations.Of(actor)),
         GroupCommand.Join c => GroupRights.Join.Validate(actor is Actor.Person person ? person.Profile.To(c.City) : ActorKinds.Nobody),
         GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.SeatFromMeeting or GroupCommand.NoteMeeting
-            or GroupCommand.NoteElection => GroupRights.ByRule.Validate(Relations.Of(actor)),
+            or GroupCommand.NoteElection or GroupCommand.EndSeats or GroupCommand.RestoreSeats =>
+            GroupRights.ByRule.Validate(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Validate(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
         GroupCommand.SetSeatPrivacy or GroupCommand.ShowOffice or GroupCommand.AgreeToBeNamed =>
             GroupRights.HideSeat.Validate(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
@@ -329,6 +353,20 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             : Decision<GroupEvent>.Accept([.. Vacated(gone), .. named.Where(one => SeatOf(g, one.Member) != new Held(one.Role, one.Appointer, one.AlternateFor))]);
     }
 
+    private static Decision<GroupEvent> AppointUnlessSuspended(Body.Founded g, GroupCommand.Appoint c, DecisionContext context)
+    {
+        var before = c.NextTerm ? NextSeatOf(g, c.Member) : SeatOf(g, c.Member);
+        return Departures.ValidateGaining(c.Member, before, c.Role, context) is { } refusal ? refusal : Appoint(g, c, context.Actor);
+    }
+
+    /// <summary>Members without a recorded appointer hold somebody's seats, so an appointer's vacancy may not be one.</summary>
+    private static bool WouldAddSeat(Body.Founded g, ImmutableSortedDictionary<string, Held> seats, MemberId member, Held held)
+    {
+        var hasUnrecorded = held.By == Appointer.NotRecorded || seats.Values.Any(seat => seat.Counts && seat.By == Appointer.NotRecorded);
+        var hasVoted = seats.GetValueOrDefault(member.Value) is { Counts: true };
+        return held.Counts && !hasVoted && hasUnrecorded && VacanciesIn(g.Allotments, seats) == 0;
+    }
+
     private static Decision<GroupEvent> Appoint(Body.Founded g, GroupCommand.Appoint c, Actor actor)
     {
         var seats = c.NextTerm ? g.Next!.Seats : g.Seats;
@@ -341,6 +379,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             : (c.Role is Role.Alternate or Role.SeatedAlternate) != c.AlternateFor is not null ? GroupRefusals.AlternateForNobody
             : c.AlternateFor is { } holder && !others.Any(seat => seat.Key == holder.Value && seat.Value.Counts) ? GroupRefusals.AlternateForNobody
             : held.Counts && others.Count(seat => seat.Value.Counts) >= allotted ? GroupRefusals.AllotmentFull
+            : WouldAddSeat(g, seats, c.Member, held) ? GroupRefusals.NoVacancy
             : seats.Count >= MaxSeats && !seats.ContainsKey(c.Member.Value) ? GroupRefusals.Full
             : seats.TryGetValue(c.Member.Value, out var before) && before == held ? Decision<GroupEvent>.Accept()
             : c.NextTerm ? new GroupEvent.NextAppointed(c.Member, c.Role, c.Appointer, c.AlternateFor)
@@ -350,12 +389,12 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static Decision<GroupEvent> Answer(GroupCommand.SeatApplicant c, Decision<GroupEvent> seating) =>
         Decision<GroupEvent>.Accept([.. seating.Events, new GroupEvent.ApplicantAnswered(c.Round, c.Member, seating.Refusal?.Sentence)]);
 
-    private static Decision<GroupEvent> SeatApplicant(Body state, GroupCommand.SeatApplicant c, Actor actor)
+    private static Decision<GroupEvent> SeatApplicant(Body state, GroupCommand.SeatApplicant c, DecisionContext context)
     {
         if (state is not Body.Founded g)
             return GroupRefusals.Ended;
         if (c.Round == RoundId.ToJoin(g.Id))
-            return Joining.Admit(g, c.Member);
+            return context.GetFact<SuspendedFact>(c.Member.Stream) is null ? Joining.Admit(g, c.Member) : GroupRefusals.AccountSuspended;
         if ((c.NextTerm ? g.Next?.Seats : g.Seats) is not { } seats)
             return GroupRefusals.NoTermPlanned;
         if (c.Role != Role.Member && seats.Any(seat => seat.Value.Role == c.Role && seat.Key != c.Member.Value))
@@ -364,7 +403,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         // Who sits here already keeps their appointer, and loses no office.
         var held = seats.GetValueOrDefault(c.Member.Value) is { Counts: true } counted ? counted : null;
         var role = c.Role == Role.Member ? held?.Role ?? c.Role : c.Role;
-        return Appoint(g, new(c.Member, role, held?.By ?? c.By, null, c.NextTerm), actor);
+        return AppointUnlessSuspended(g, new(c.Member, role, held?.By ?? c.By, null, c.NextTerm), context);
     }
 
     private static IEnumerable<GroupEvent> Vacated(IEnumerable<string> members) => members.Select(member => new GroupEvent.SeatVacated(new MemberId(member)));

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Threads;
@@ -87,6 +88,18 @@ public abstract record GroupEvent
 
     [Kind("groups.seat-vacated.v1")]
     public sealed record SeatVacated(MemberId Member) : GroupEvent;
+
+    /// <summary>Follows the end of the seats of someone who left office, and says what they were.</summary>
+    [Kind("groups.member-departed.v1")]
+    public sealed record MemberDeparted(MemberId Member, FormerSeats Held) : GroupEvent;
+
+    /// <summary>Someone didn't get a seat or office that was to be theirs. The sentence names them and says why.</summary>
+    [Kind("groups.passed-over.v1")]
+    public sealed record PassedOver(MemberId Member, string Sentence) : GroupEvent;
+
+    /// <summary>A seat of a city's delegation has ended, and the city has no voting delegate.</summary>
+    [Kind("groups.delegate-missing.v1")]
+    public sealed record DelegateMissing(CityId City, string CityName, bool HasAlternate) : GroupEvent;
 
     /// <summary>Hindrance: why they have no seat; null when they have it.</summary>
     [Kind("groups.applicant-answered.v1")]

@@ -36,6 +36,9 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     public ImmutableSortedDictionary<string, Held> Seats { get; init; } =
         ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
+    /// <summary>The roster that the next term begins with, by member.</summary>
+    public ImmutableSortedDictionary<string, Held> NextSeats { get; init; } = ImmutableSortedDictionary<string, Held>.Empty;
+
     /// <summary>Seats that their appointers have not filled.</summary>
     public int Vacancies { get; init; }
 
@@ -73,6 +76,15 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
 
     /// <summary>Who was voted on for an office without being elected, and hasn't won a vote for it since.</summary>
     public ImmutableArray<Candidacy> Defeats { get; init; } = [];
+
+    /// <summary>The alternates of each city that has no voting delegate. Any one of them can cast its vote in a meeting.</summary>
+    public ILookup<Appointer, MemberId> AlternatesWithoutDelegate()
+    {
+        var ofCities = Seats.Where(seat => seat.Value.By is { IsCity: true }).ToList();
+        var withDelegate = ofCities.Where(seat => seat.Value.Counts).Select(seat => seat.Value.By).ToHashSet();
+        return ofCities.Where(seat => seat.Value.Role is Role.Alternate or Role.SeatedAlternate && !withDelegate.Contains(seat.Value.By))
+            .ToLookup(seat => seat.Value.By!.Value, seat => new MemberId(seat.Key));
+    }
 
     /// <summary>Eligible officials can take a seat, and read its members-only threads, without asking anyone.</summary>
     public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && !HasEnded;

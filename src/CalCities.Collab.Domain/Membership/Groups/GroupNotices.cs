@@ -1,3 +1,4 @@
+using CalCities.Collab.Cities;
 using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Notices;
@@ -28,15 +29,19 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
 
     public static readonly NoticeType TermOverdue = new("term-overdue", InboxKind.Reviews, NoticeType.AnyMember) { StandsAlone = true };
 
+    public static readonly NoticeType PassedOver = OfficeEnded with { Name = "passed-over" };
+
+    public static readonly NoticeType NoDelegate = OfficeEnded with { Name = "no-delegate" };
+
     /// <summary>An election's own notices are numbered from 0, one for each officer.</summary>
     private const int AfterOtherItems = 1_000;
 
-    public static int Version => 4;
+    public static int Version => 5;
 
     public static IEnumerable<NoticeAction> When(Recorded<GroupEvent> recorded, GroupView view) =>
     [
         .. OfSeats(recorded.Event, view, view.RoleChangedAt == recorded.Version), .. OfTheChair(recorded, view),
-        .. OfTheTerm(recorded.Event, view), .. AskToBeNamed(view),
+        .. OfTheTerm(recorded.Event, view), .. AskToBeNamed(view), .. OfDepartures(recorded.Event, view),
     ];
 
     private static IEnumerable<NoticeAction> OfSeats(GroupEvent happened, GroupView view, bool hadSeat) => happened switch
@@ -118,6 +123,42 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
         };
         return [new Notify(Audiences.Staff, notice) { IncludesActor = true }];
     }
+
+    private static NoticeAction[] OfDepartures(GroupEvent happened, GroupView view) => happened switch
+    {
+        GroupEvent.PassedOver e => [TellOfPassingOver(view, e)],
+        GroupEvent.DelegateMissing e => [RetractNoDelegate(view, e.City), AskForDelegate(view, e)],
+        GroupEvent.Appointed { Role: Role.Delegate } e when e.Appointer.AsCity() is { } city => [RetractNoDelegate(view, city)],
+        _ => [],
+    };
+
+    private static Notify TellOfPassingOver(GroupView view, GroupEvent.PassedOver e)
+    {
+        var notice = About(view, PassedOver, e.Sentence) with
+        {
+            Excerpt = $"Check the roster of {view.Name}. League staff can reinstate an account and fill a seat.",
+            Address = $"/groups/{view.Group}?tab=people",
+        };
+        return new(Audiences.Staff.Plus(Audiences.ChairsOf(view.Group)), notice) { IncludesActor = true };
+    }
+
+    /// <summary>Staff are told too, since a city may have no clerk with an account.</summary>
+    private static Notify AskForDelegate(GroupView view, GroupEvent.DelegateMissing e)
+    {
+        var meanwhile = e.HasAlternate ? "an alternate can cast the city’s vote in a meeting" : "the city has no vote there";
+        var notice = About(view, NoDelegate, $"{e.CityName} has no voting delegate in the General Assembly now.") with
+        {
+            Key = KeyOf(e.City),
+            Excerpt = $"Once the council names one, the city’s clerk enters them. Until then, {meanwhile}.",
+            Address = $"/cities/{e.City}#delegation",
+        };
+        var inCity = Audiences.OfficialsOf(e.City).Among(Audiences.CityClerks.Plus(Audiences.SeatsOf(view.Group)));
+        return new(inCity.Plus(Audiences.Staff), notice);
+    }
+
+    private static Retract RetractNoDelegate(GroupView view, CityId city) => new(SubjectId.Of(view.Group.Stream), KeyOf(city));
+
+    private static string KeyOf(CityId city) => $"{NoDelegate.Name}/{city}";
 
     private static string OwnSeat(GroupView view) => $"/groups/{view.Group}?tab=people#own-seat";
 

@@ -24,6 +24,10 @@ public static class GroupRefusals
     public static readonly Refusal BadRules = new("BadRules", "Meeting rules need a quorum and a share that can be reached, up to ten minutes for objections, and up to sixty days' notice.");
     public static readonly Refusal NoAllotment = new("NoAllotment", "This body has no seats to fill in this group.");
     public static readonly Refusal AllotmentFull = new("AllotmentFull", "This appointer has no seats left. Vacate one first.");
+    public static readonly Refusal NoVacancy = new("NoVacancy",
+        "Every seat is filled, some by members whose appointer isn’t recorded. Ask league staff to record it, or to vacate one of them.");
+    public static readonly Refusal AccountSuspended = new("AccountSuspended",
+        "This person has left office, or their account is suspended. Choose someone else, or ask league staff to reinstate it first.");
     public static readonly Refusal AlternateForNobody = new("AlternateForNobody", "For an alternate, choose a seat holder with the same appointer. For other roles, choose none.");
     public static readonly Refusal NoTermPlanned = new("NoTermPlanned", "No next term is planned. Set its start date first.");
     public static readonly Refusal BadTerm = new("BadTerm", $"A term has a name of 1 to {GroupDecider.MaxTermLength} characters, such as 2026–27, and begins in the future.");

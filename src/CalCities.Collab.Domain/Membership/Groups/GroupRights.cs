@@ -33,7 +33,8 @@ public sealed class GroupRights : IRights
         "groups.set-seat-privacy", "groups.show-office", "groups.agree-to-be-named");
 
     public static readonly Right ByRule = new("any", ActorKinds.Rule, GroupRefusals.OnlyTheHub,
-        "groups.seat-applicant", "groups.seat-elected", "groups.seat-from-meeting", "groups.note-meeting", "groups.note-election");
+        "groups.seat-applicant", "groups.seat-elected", "groups.seat-from-meeting", "groups.note-meeting", "groups.note-election",
+        "groups.end-seats", "groups.restore-seats");
 
     public static readonly Right BeginTerm = new("any", ActorKinds.Program | ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.begin-term");
 

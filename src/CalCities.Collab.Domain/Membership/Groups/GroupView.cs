@@ -154,6 +154,7 @@ public sealed record GroupView(
             GroupEvent.SecretaryNamed e => view with { Secretary = e.Member },
             GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting => view,
             GroupEvent.ElectionNoted or GroupEvent.DefeatsNoted => view,
+            GroupEvent.MemberDeparted or GroupEvent.PassedOver or GroupEvent.DelegateMissing => view,
             GroupEvent.RosterPrivacySet or GroupEvent.SeatPrivacySet or GroupEvent.OfficeShown or GroupEvent.NamingAgreed
                 or GroupEvent.PrivacyDefaultsApplied => view,
             GroupEvent.TermPlanned e => view with { Next = NextTerm.Planned(view.Next, e) },

@@ -37,7 +37,7 @@ public sealed class GroupVisibility : IActorVisibility<GroupView, GroupEvent>
         var isShown = recorded.Event switch
         {
             GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting
-                or GroupEvent.ElectionNoted or GroupEvent.DefeatsNoted => false,
+                or GroupEvent.ElectionNoted or GroupEvent.DefeatsNoted or GroupEvent.MemberDeparted or GroupEvent.PassedOver => false,
             GroupEvent.SeatPrivacySet e => e.Member == viewer.Member,
             GroupEvent.OfficeShown e => e.Member == viewer.Member,
             GroupEvent.NamingAgreed e => e.Member == viewer.Member,

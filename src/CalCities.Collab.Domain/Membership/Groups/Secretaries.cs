@@ -3,7 +3,7 @@ namespace CalCities.Collab.Groups;
 /// <summary>A group that keeps its own record can have one secretary, who is named or elected, and keeps her seat and vote.</summary>
 internal static class Secretaries
 {
-    public static Decision<GroupEvent> Name(Body.Founded group, MemberId? member)
+    public static Decision<GroupEvent> Name(Body.Founded group, MemberId? member, DecisionContext context)
     {
         if (!group.Id.KeepsOwnRecord())
             return GroupRefusals.HasLeagueClerk;
@@ -11,6 +11,8 @@ internal static class Secretaries
             return GroupRefusals.SecretaryNeedsVote;
         if (member == group.Known.Secretary)
             return Decision<GroupEvent>.Accept();
+        if (member is { } successor && context.GetFact<SuspendedFact>(successor.Stream) is not null)
+            return GroupRefusals.AccountSuspended;
         return new GroupEvent.SecretaryNamed(member, group.Known.Secretary);
     }
 

@@ -37,24 +37,34 @@ internal static class Terms
         if (wasMoved)
             return Decision<GroupEvent>.Accept();
         if (next.IsComplete || IsEmpty(next))
-            return Decision<GroupEvent>.Accept(TakeOver(group, next));
-        return Decision<GroupEvent>.Accept([new GroupEvent.TermOverdue(next.Name), .. FillVacancies(group, next)]);
+            return Decision<GroupEvent>.Accept(TakeOver(group, next, context));
+        return Decision<GroupEvent>.Accept([new GroupEvent.TermOverdue(next.Name), .. FillVacancies(group, next, context)]);
     }
 
-    public static Decision<GroupEvent> MarkComplete(Body.Founded group, bool isComplete)
+    public static Decision<GroupEvent> MarkComplete(Body.Founded group, bool isComplete, DecisionContext context)
     {
         if (group.Next is not { } next)
             return GroupRefusals.NoTermPlanned;
         if (next.IsComplete == isComplete)
             return Decision<GroupEvent>.Accept();
         var marked = new GroupEvent.NextRosterMarked(isComplete);
-        return next.IsOverdue ? Decision<GroupEvent>.Accept([marked, .. TakeOver(group, next)]) : marked;
+        return next.IsOverdue ? Decision<GroupEvent>.Accept([marked, .. TakeOver(group, next, context)]) : marked;
     }
 
     private static bool IsEmpty(NextTerm next) => !next.Seats.Values.Any(seat => seat.Counts);
 
+    /// <summary>Whoever is suspended on that day comes off the roster, and the group's chair and staff are told.</summary>
+    private static ImmutableArray<GroupEvent> TakeOver(Body.Founded group, NextTerm next, DecisionContext context)
+    {
+        var passedOver = next.Seats.Keys
+            .Select(member => Departures.PassOverIfSuspended(new(member), $"were taken off the roster for {next.Name}", context))
+            .OfType<GroupEvent.PassedOver>().ToList();
+        var roster = next with { Seats = next.Seats.RemoveRange(passedOver.Select(one => one.Member.Value)) };
+        return [.. passedOver, .. ReplaceMembers(group, roster)];
+    }
+
     /// <summary>Appointments end and the roster takes their place. If it is empty, the members go on, so that no committee is.</summary>
-    private static ImmutableArray<GroupEvent> TakeOver(Body.Founded group, NextTerm next)
+    private static ImmutableArray<GroupEvent> ReplaceMembers(Body.Founded group, NextTerm next)
     {
         if (IsEmpty(next))
             return [new GroupEvent.TermBegun(next.Name, HeldOver: true)];
@@ -69,11 +79,13 @@ internal static class Terms
     }
 
     /// <summary>Seats the new members whose appointers have a seat free. Officers and alternates wait for the whole roster.</summary>
-    private static IEnumerable<GroupEvent> FillVacancies(Body.Founded group, NextTerm next)
+    private static IEnumerable<GroupEvent> FillVacancies(Body.Founded group, NextTerm next, DecisionContext context)
     {
         var seats = group.Seats;
         foreach (var seat in next.Seats.Where(one => one.Value.Role == Role.Member && !group.Seats.ContainsKey(one.Key)))
         {
+            if (context.GetFact<SuspendedFact>(new MemberId(seat.Key).Stream) is not null)
+                continue;
             var allotted = GroupDecider.AllottedTo(seat.Value.By!.Value, group.Known.Kind, group.Allotments) ?? 0;
             var isFull = seats.Values.Count(held => held.Counts && held.By == seat.Value.By) >= allotted;
             if (isFull || GroupDecider.VacanciesIn(group.Allotments, seats) == 0)

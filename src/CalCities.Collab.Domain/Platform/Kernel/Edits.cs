@@ -13,6 +13,9 @@ public static class Edits
     public static bool WouldOverwrite(string? replaces, string saved, string text) =>
         replaces is not null && !AreSame(replaces, saved) && !AreSame(text, saved);
 
+    /// <summary>A setting as text, given the command that sets it. Empty for one that was never set.</summary>
+    public static string TextOf(ICommand? setting) => setting is null ? "" : Kinds.Write(setting);
+
     public static bool AreSame(string one, string other) =>
         string.Equals(PlainText.Line(one), PlainText.Line(other), StringComparison.Ordinal);
 }

@@ -1,4 +1,6 @@
+using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Members;
@@ -48,6 +50,18 @@ public abstract record MemberCommand : ICommand
 
     [Kind("members.reinstate")]
     public sealed record Reinstate : MemberCommand;
+
+    /// <summary>
+    /// Suspends the account and ends its council seat. Policies then end what the person holds in the groups, elections and rounds
+    /// named, and in every group where the account has a seat. It can be sent again for anything that is left.
+    /// </summary>
+    [Kind("members.leave-office")]
+    public sealed record LeaveOffice(ImmutableArray<GroupId> Groups, ImmutableArray<ElectionId> Elections, ImmutableArray<RoundId> Rounds)
+        : MemberCommand;
+
+    /// <summary>Takes back a mistaken <see cref="LeaveOffice"/>. Each group gives back the seats that are still free.</summary>
+    [Kind("members.undo-leaving")]
+    public sealed record UndoLeaving : MemberCommand;
 
     /// <summary>Suspends a person's second account, whose address then leads to the other. Reinstating it undoes that.</summary>
     [Kind("members.merge-into")]

@@ -13,7 +13,11 @@ public abstract record Member
     public sealed record Joined(MemberId Self, Profile Profile) : Member;
 
     /// <summary>Goes on to know its seats, and gives no right.</summary>
-    public sealed record Suspended(MemberId Self, Profile Profile) : Member;
+    public sealed record Suspended(MemberId Self, Profile Profile) : Member
+    {
+        /// <summary>Set once the person has left office.</summary>
+        public Departure? Departure { get; init; }
+    }
 }
 
 /// <summary>The rules of an account: it joins once, is described by the league's staff, and holds the seats that groups have given it.</summary>
@@ -47,6 +51,9 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Suspended m, MemberCommand.SetSecretary c) => SetSecretary(m.Profile, c),
 
             (_, MemberCommand.MergeInto c) => Merge(state, c, context),
+            (Member.Joined m, MemberCommand.LeaveOffice c) => Leaving.Leave(m.Profile, isSuspended: false, c),
+            (Member.Suspended m, MemberCommand.LeaveOffice c) => Leaving.Leave(m.Profile, isSuspended: true, c),
+            (_, MemberCommand.UndoLeaving) => Leaving.Undo(state),
             (Member.Suspended, MemberCommand.Reinstate) => new MemberEvent.Reinstated(),
             (Member.Joined, MemberCommand.Reinstate) => Decision<MemberEvent>.Accept(),
             (Member.Joined, MemberCommand.Suspend c) => Suspend(c),
@@ -70,11 +77,18 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Joined m, _) => m with { Profile = After(m.Profile, recorded.Event) },
             (Member.Suspended m, MemberEvent.Seated or MemberEvent.Unseated or MemberEvent.SecretarySet) =>
                 m with { Profile = After(m.Profile, recorded.Event) },
-            (Member.Suspended, MemberEvent.Merged) => state,
+            (Member.Suspended m, MemberEvent.Sits or MemberEvent.Rose) => m with { Profile = After(m.Profile, recorded.Event) },
+            (Member.Suspended m, MemberEvent.LeftOffice e) => m with { Departure = Leaving.After(m.Departure, e) },
+            (Member.Suspended m, MemberEvent.LeavingUndone or MemberEvent.Merged) => m with { Departure = null },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
-    public static Fact? GetFact(Member state) => state is Member.Joined m ? new MemberFact(m.Profile) : null;
+    public static Fact? GetFact(Member state) => state switch
+    {
+        Member.Joined m => new MemberFact(m.Profile),
+        Member.Suspended m => new SuspendedFact(m.Profile.DisplayName, m.Profile.City),
+        _ => null,
+    };
 
     /// <summary>The address that moves will sign in to the account that stays, so an admin's takes an admin.</summary>
     /// <param name="kept">The profile of the account that stays; null if it has none.</param>
@@ -129,9 +143,11 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             MemberCommand.Describe c => c.Duty,
             _ => duty,
         };
+        var changesAccess = command
+            is MemberCommand.Suspend or MemberCommand.Reinstate or MemberCommand.LeaveOffice or MemberCommand.UndoLeaving;
         return MemberRights.Manage.Validate(who)
             ?? (duty == Duty.Admin || becomes == Duty.Admin ? MemberRights.KeepAdmin.Validate(who) : null)
-            ?? (actor is Actor.Person person && person.Member == self && (becomes != duty || command is MemberCommand.Suspend or MemberCommand.Reinstate)
+            ?? (actor is Actor.Person person && person.Member == self && (becomes != duty || changesAccess)
                 ? MemberRights.KeepOwn.Validate(ActorKinds.Oneself)
                 : null);
     }

@@ -1,4 +1,6 @@
+using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Members;
@@ -35,6 +37,16 @@ public abstract record MemberEvent
 
     [Kind("members.reinstated.v1")]
     public sealed record Reinstated : MemberEvent;
+
+    /// <param name="Body">The council or commission whose seat ended with it.</param>
+    /// <param name="WasSuspended">The account was already suspended.</param>
+    [Kind("members.left-office.v1")]
+    public sealed record LeftOffice(
+        ImmutableArray<GroupId> Groups, ImmutableArray<ElectionId> Elections, ImmutableArray<RoundId> Rounds, LocalBody? Body,
+        bool WasSuspended) : MemberEvent;
+
+    [Kind("members.leaving-undone.v1")]
+    public sealed record LeavingUndone(string DisplayName, ImmutableArray<GroupId> Groups) : MemberEvent;
 
     [Kind("members.merged.v1")]
     public sealed record Merged(MemberId Into) : MemberEvent;

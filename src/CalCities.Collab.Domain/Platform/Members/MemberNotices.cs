@@ -7,7 +7,7 @@ namespace CalCities.Collab.Members;
 /// <summary>Puts members into the audience of the league's staff or clerks, or of their city.</summary>
 public sealed class MemberNotices : INoticeRules<MemberEvent>
 {
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<MemberEvent> recorded)
     {
@@ -18,6 +18,7 @@ public sealed class MemberNotices : INoticeRules<MemberEvent>
             MemberEvent.Described e =>
             [
                 new Leave(Audiences.Staff, member), new Leave(Audiences.Clerks, member), new Leave(Audiences.CityOfficials, member),
+                new Leave(Audiences.CityClerks, member),
                 .. JoinBy(e.Duty, Profile.HomeOf(e.HomeId, e.City), member),
             ],
             _ => [],
@@ -28,7 +29,8 @@ public sealed class MemberNotices : INoticeRules<MemberEvent>
     {
         (Duty.Staff, _) => [new Join(Audiences.Staff, member)],
         (Duty.Clerk, _) => [new Join(Audiences.Clerks, member)],
-        (Duty.None or Duty.CityClerk, { } city) => [new Join(Audiences.OfficialsOf(city), member)],
+        (Duty.CityClerk, { } city) => [new Join(Audiences.OfficialsOf(city), member), new Join(Audiences.CityClerks, member)],
+        (Duty.None, { } city) => [new Join(Audiences.OfficialsOf(city), member)],
         _ => [],
     };
 }

@@ -10,6 +10,8 @@ public static class MemberRefusals
     public static readonly Refusal BadMerge = new("BadMerge", "Choose another account to keep, and one that isn’t suspended.");
     public static readonly Refusal MergesOwn = new("MergesOwn", "You can’t merge your own account. Ask a colleague.");
     public static readonly Refusal IsSuspended = new("IsSuspended", "This account is suspended. Reinstate it first.");
+    public static readonly Refusal HasNotLeft = new("HasNotLeft",
+        "This person isn’t recorded as having left office, so there is nothing to undo. Their page shows their seats.");
     public static readonly Refusal NameTooLong = new("NameTooLong",
         $"A name can have up to {MemberDecider.MaxNameLength} characters. Leave it blank if only the office is known.");
     public static readonly Refusal ReasonMissing = new("ReasonMissing", $"Give a reason of up to {MemberDecider.MaxReasonLength} characters for the record.");

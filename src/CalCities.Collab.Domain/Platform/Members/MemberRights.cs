@@ -4,14 +4,17 @@ namespace CalCities.Collab.Members;
 public sealed class MemberRights : IRights
 {
     public static readonly Right Manage = new("another's", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, MemberRefusals.OnlyTheHub,
-        "members.join", "members.describe", "members.sit", "members.rise", "members.suspend", "members.reinstate", "members.merge-into");
+        "members.join", "members.describe", "members.sit", "members.rise", "members.suspend", "members.reinstate", "members.merge-into",
+        "members.leave-office", "members.undo-leaving");
 
     /// <summary>Beside the right to keep accounts: where an admin is made, unmade or touched.</summary>
     public static readonly Right KeepAdmin = new("an admin's, or to make one", ActorKinds.Program | ActorKinds.Admin, MemberRefusals.OnlyAnAdmin,
-        "members.join", "members.describe", "members.suspend", "members.reinstate", "members.merge-into");
+        "members.join", "members.describe", "members.suspend", "members.reinstate", "members.merge-into",
+        "members.leave-office", "members.undo-leaving");
 
     /// <summary>Beside the right to keep accounts: nobody does these to themselves.</summary>
-    public static readonly Right KeepOwn = new("one's own", ActorKinds.Nobody, MemberRefusals.NotOneself, "members.describe", "members.suspend", "members.reinstate");
+    public static readonly Right KeepOwn = new("one's own", ActorKinds.Nobody, MemberRefusals.NotOneself,
+        "members.describe", "members.suspend", "members.reinstate", "members.leave-office", "members.undo-leaving");
 
     /// <summary>Follows the groups' rosters.</summary>
     public static readonly Right Follow = new("any", ActorKinds.Program | ActorKinds.Rule, MemberRefusals.OnlyTheHub,

@@ -8,6 +8,9 @@ public sealed record MemberView(MemberId Member, Profile? Profile, Profile? Kept
 {
     public static MemberView Blank(StreamId stream) => new(new MemberId(stream.Key), null, null);
 
+    /// <summary>The account is suspended because the person has left office.</summary>
+    public bool HasLeft { get; init; }
+
     /// <summary>How they were named before, each with the time when that ended, the oldest first.</summary>
     private ImmutableArray<(Byline Name, DateTimeOffset Until)> FormerNames { get; init; } = [];
 
@@ -18,7 +21,13 @@ public sealed record MemberView(MemberId Member, Profile? Profile, Profile? Kept
 
     public static MemberView Fold(MemberView view, Recorded<MemberEvent> recorded)
     {
-        var after = WithProfile(view, recorded);
+        var hasLeft = recorded.Event switch
+        {
+            MemberEvent.LeftOffice => true,
+            MemberEvent.LeavingUndone or MemberEvent.Reinstated or MemberEvent.Merged => false,
+            _ => view.HasLeft,
+        };
+        var after = WithProfile(view, recorded) with { HasLeft = hasLeft };
         if (view.Name is not { } name || name == after.Name)
             return after;
         return after with { FormerNames = view.FormerNames.Add((name, recorded.Time)) };
@@ -53,6 +62,8 @@ public sealed class MemberVisibility : IVisibility<MemberView, MemberEvent>
         var isShown = recorded.Event switch
         {
             MemberEvent.Suspended => MemberRights.MayManage(viewer.Profile),
+            // These name hidden seats, and applications, which not even an admin may read. Pages need only the view.
+            MemberEvent.LeftOffice or MemberEvent.LeavingUndone => false,
             MemberEvent.Seated e => Shows(viewer, view, e.Group),
             MemberEvent.Unseated e => Shows(viewer, view, e.Group),
             MemberEvent.SecretarySet e => Shows(viewer, view, e.Group),

@@ -108,3 +108,6 @@ public sealed record Profile(string Office, string? City, Duty Duty, ImmutableAr
 
 /// <summary>What other slices may know of a member: the profile, present only while the account is one that may act.</summary>
 public sealed record MemberFact(Profile Profile) : Fact;
+
+/// <summary>What a suspended account tells in place of a <see cref="MemberFact"/>: enough for a refusal or notice to name it.</summary>
+public sealed record SuspendedFact(string DisplayName, string? City) : Fact;

@@ -19,6 +19,9 @@ public static class Audiences
 
     public static Audience.Named OfficialsOf(CityId city) => CityOfficials.Below(city.Value);
 
+    /// <summary>The clerks of all cities. One city's are those among its officials.</summary>
+    public static Audience.Named CityClerks { get; } = new("city-clerks");
+
     public static Audience.Named FollowersOf(SubjectId subject) => new($"followers/{subject}");
 
     public static Audience.Named FollowersOf(StreamId stream) => FollowersOf(SubjectId.Of(stream));

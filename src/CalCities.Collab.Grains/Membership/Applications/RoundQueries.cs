@@ -37,6 +37,17 @@ public sealed class RoundQueries(IHubDatabase database)
     public Task<ImmutableArray<RoundRow>> Of(MemberId member) =>
         List("where id in (select round from round_applicants where member = @member)", member.Value);
 
+    /// <summary>For staff: the rounds in which someone's application or request to join waits for an answer.</summary>
+    public async Task<ImmutableArray<RoundRow>> WaitingOf(MemberId member)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Plan)>(
+            """
+            select r.id, r.plan from round_applicants a join rounds r on r.id = a.round
+            where a.member = @member and a.desk is not null order by r.id
+            """, new { member = member.Value }));
+        return [.. rows.Select(row => new RoundRow(new(row.Id), Read(row.Plan), IsFinished: false))];
+    }
+
     /// <summary>Uncut: pages read it through <see cref="WaitingList.For"/>.</summary>
     public async Task<WaitingList> Waiting()
     {

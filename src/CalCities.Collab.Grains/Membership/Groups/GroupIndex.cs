@@ -4,8 +4,8 @@ namespace CalCities.Collab.Groups;
 internal sealed class GroupIndex : IIndex
 {
     public string Name => GroupQueries.Index;
-    public int Version => 4;
-    public IReadOnlyList<string> Tables => ["groups_list", "seats_list"];
+    public int Version => 5;
+    public IReadOnlyList<string> Tables => ["groups_list", "seats_list", "next_seats_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
@@ -39,10 +39,23 @@ internal sealed class GroupIndex : IIndex
 
             case GroupEvent.TermBegun e:
                 Update("term = @term", new { slug = recorded.Stream.Key, term = e.Name });
+                ClearNextSeats();
                 break;
 
             case GroupEvent.Merged or GroupEvent.Retired:
                 Update("ended = 1", new { slug = recorded.Stream.Key });
+                ClearNextSeats();
+                break;
+
+            case GroupEvent.NextAppointed e:
+                batch.Run(
+                    "insert into next_seats_list (member, group_slug) values (@member, @slug) on conflict (member, group_slug) do nothing",
+                    new { slug = recorded.Stream.Key, member = e.Member.Value });
+                break;
+
+            case GroupEvent.NextVacated e:
+                batch.Run("delete from next_seats_list where member = @member and group_slug = @slug",
+                    new { slug = recorded.Stream.Key, member = e.Member.Value });
                 break;
 
             case GroupEvent.SeatFilled e:
@@ -58,6 +71,8 @@ internal sealed class GroupIndex : IIndex
                 batch.Touch(recorded.Stream.Key);
                 break;
         }
+
+        void ClearNextSeats() => batch.Run("delete from next_seats_list where group_slug = @slug", new { slug = recorded.Stream.Key });
 
         void Update(string set, object values)
         {

@@ -33,6 +33,8 @@ public sealed record RosterRow(MemberId Member, string Office, string? City, Rol
     /// <summary>Sits on a council or commission at home.</summary>
     public bool IsElected { get; init; }
 
+    public bool IsSuspended { get; init; }
+
     public string DisplayName => string.Join(", ", new[] { Name, Office, City }.OfType<string>());
 }
 
@@ -77,7 +79,7 @@ public sealed class GroupQueries(IHubDatabase database)
             """
             select s.member as Member, m.name as Name, m.office as Office, m.city as City, s.role as Role, s.appointer as Appointer,
                 s.alternate_for as AlternateFor, m.body as Body,
-                m.city_slug as Home
+                m.city_slug as Home, m.suspended as Suspended
             from seats_list s join members_list m on m.member = s.member
             where s.group_slug = @slug
             """, new { slug = group.Value });
@@ -96,7 +98,7 @@ public sealed class GroupQueries(IHubDatabase database)
     {
         var query = new CommandDefinition(
             $"""
-            select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home
+            select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home, suspended as Suspended
             from members_list where {Dialect.Among(database.IsPostgres, "member", "@ids")}
             """, new { ids = seats.Keys.ToArray() }, cancellationToken: cancel);
         var rows = await database.Read(connection => connection.QueryAsync<Row>(query), cancel);
@@ -125,6 +127,15 @@ public sealed class GroupQueries(IHubDatabase database)
         return [.. rows.Select(row => new SeatRow(new(row.Member), new(row.Slug), row.Name, (Role)row.Role, row.By is null ? null : new Appointer(row.By)))];
     }
 
+    /// <summary>The groups that have someone on the roster of their next term. A group's own view says who may know that.</summary>
+    public async Task<ImmutableArray<GroupId>> NextTermsOf(MemberId member, CancellationToken cancel = default)
+    {
+        var query = new CommandDefinition(
+            "select group_slug from next_seats_list where member = @member", new { member = member.Value }, cancellationToken: cancel);
+        var slugs = await database.Read(connection => connection.QueryAsync<string>(query), cancel);
+        return [.. slugs.Select(slug => new GroupId(slug))];
+    }
+
     private static RosterRow RowOf(Row row, Held held) => new(new(row.Member), row.Office, row.City, held.Role)
     {
         Name = row.Name,
@@ -132,6 +143,7 @@ public sealed class GroupQueries(IHubDatabase database)
         AlternateFor = held.AlternateFor,
         HomeId = row.Home is { } home ? new CityId(home).UnlessOf(row.City) : null,
         IsElected = row.Body is not null,
+        IsSuspended = row.Suspended == 1,
     };
 
     private sealed class Row
@@ -145,5 +157,6 @@ public sealed class GroupQueries(IHubDatabase database)
         public string? AlternateFor { get; init; }
         public string? Body { get; init; }
         public string? Home { get; init; }
+        public int Suspended { get; init; }
     }
 }

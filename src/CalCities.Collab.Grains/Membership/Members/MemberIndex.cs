@@ -43,12 +43,19 @@ internal sealed class MemberIndex : IIndex
                 break;
 
             case MemberEvent.Merged e:
-                batch.Run("update members_list set merged_into = @into where member = @member", new { member, into = e.Into.Value });
+                batch.Run("update members_list set merged_into = @into, has_left = 0 where member = @member",
+                    new { member, into = e.Into.Value });
                 Touch(null);
                 break;
 
+            case MemberEvent.LeftOffice or MemberEvent.LeavingUndone:
+                batch.Run("update members_list set has_left = @hasLeft where member = @member",
+                    new { member, hasLeft = recorded.Event is MemberEvent.LeftOffice ? 1 : 0 });
+                TouchHome();
+                break;
+
             case MemberEvent.Suspended or MemberEvent.Reinstated:
-                batch.Run("update members_list set suspended = @suspended, merged_into = null where member = @member",
+                batch.Run("update members_list set suspended = @suspended, merged_into = null, has_left = 0 where member = @member",
                     new { member, suspended = recorded.Event is MemberEvent.Suspended ? 1 : 0 });
                 TouchHome();
                 break;

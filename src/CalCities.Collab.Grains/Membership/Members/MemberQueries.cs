@@ -11,6 +11,9 @@ public sealed record MemberRow(MemberId Member, string? Name, string Office, str
     /// <summary>The city's id, as <see cref="Profile.Home"/>.</summary>
     public CityId? Home { get; init; }
 
+    /// <inheritdoc cref="MemberView.HasLeft"/>
+    public bool HasLeft { get; init; }
+
     public string DisplayName => string.Join(", ", new[] { Name, Office, City }.OfType<string>());
 }
 
@@ -90,10 +93,20 @@ public sealed class MemberQueries(IHubDatabase database)
             "select position from events where position > @after and position <= @until and stream like 'member/%' limit 1",
             new { after, until }, cancellationToken: cancel)) is not null, cancel);
 
-    private const string Select = "select member as Member, name as Name, office as Office, city as City, duty as Duty, body as Body, suspended as Suspended, city_slug as Home from members_list";
+    private const string Select = """
+        select member as Member, name as Name, office as Office, city as City, duty as Duty, body as Body, suspended as Suspended,
+            has_left as HasLeft, city_slug as Home
+        from members_list
+        """;
 
     private static ImmutableArray<MemberRow> Rows(IEnumerable<Row> rows) =>
-        [.. rows.Select(row => new MemberRow(new(row.Member), row.Name, row.Office, row.City, (Duty)row.Duty, row.Body, row.Suspended == 1) { Home = row.Home is { } home ? new(home) : null })];
+    [
+        .. rows.Select(row => new MemberRow(new(row.Member), row.Name, row.Office, row.City, (Duty)row.Duty, row.Body, row.Suspended == 1)
+        {
+            Home = row.Home is { } home ? new(home) : null,
+            HasLeft = row.HasLeft == 1,
+        }),
+    ];
 
     private static ImmutableArray<MemberRow> ByOffice(ImmutableArray<MemberRow> rows) =>
         [.. rows.OrderBy(row => row.Office, SearchText.Alphabetical).ThenBy(row => row.Name, SearchText.Alphabetical)];
@@ -110,6 +123,7 @@ public sealed class MemberQueries(IHubDatabase database)
         public int Duty { get; init; }
         public string? Body { get; init; }
         public int Suspended { get; init; }
+        public int HasLeft { get; init; }
         public string? Home { get; init; }
     }
 }

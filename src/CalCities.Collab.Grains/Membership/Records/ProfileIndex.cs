@@ -37,6 +37,8 @@ internal sealed class ProfileIndex : IIndex
             MemberEvent.Sits e => (key, $"Sits on the {e.Body.Name} of {e.Body.City}."),
             MemberEvent.Rose => (key, "Sits on no council or commission now."),
             MemberEvent.Suspended e => (key, $"Suspended: {e.Reason}"),
+            MemberEvent.LeftOffice => (key, "Left office."),
+            MemberEvent.LeavingUndone => (key, "Had not left office: that was undone."),
             MemberEvent.Merged e => (key, $"Merged into {e.Into}."),
             MemberEvent.Reinstated => (key, "Reinstated."),
             GroupEvent.SeatFilled e => (e.Member.Value, $"Given a seat in {key} as {e.Role}."),

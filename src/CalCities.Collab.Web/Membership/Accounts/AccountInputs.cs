@@ -10,6 +10,7 @@ internal sealed record InviteWaitingInput;
 internal sealed record SuspendInput(string Member, string Reason = "");
 
 /// <summary>A button in a person's dialog.</summary>
-internal sealed record AccountInput(string Member, AccountAction Do);
+/// <param name="KeepsPasskeys">For ending sessions.</param>
+internal sealed record AccountInput(string Member, AccountAction Do, bool KeepsPasskeys = false);
 
 internal enum AccountAction { Invite, EndSessions, Reinstate }

@@ -16,7 +16,8 @@ internal sealed class AccountRights : IRights
         GiveCode, GiveCodeTo,
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
             "page /me", "POST /me/passkeys/options", "POST /me/passkeys", "page /codes"),
-        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound, "page /admin/accounts", "page /admin/accounts/merge"),
+        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound,
+            "page /admin/accounts", "page /admin/accounts/merge", "page /admin/accounts/left"),
     ];
 
     /// <summary>What stands against a clerk's handing someone a code.</summary>

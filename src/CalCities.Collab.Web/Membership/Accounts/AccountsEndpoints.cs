@@ -18,6 +18,7 @@ public static class AccountsEndpoints
         builder.Services.AddSingleton<SignInLimits>();
         builder.Services.AddSingleton<Invitations>();
         builder.Services.AddSingleton<Invitees>();
+        builder.Services.AddSingleton<SignOuts>();
         builder.Services.AddSingleton<LinkRequests>().AddSingleton<DiscreetNotices>();
         builder.Services.AddHostedService(services => services.GetRequiredService<LinkRequests>());
         builder.Services.AddHostedService<FirstAdmin>();

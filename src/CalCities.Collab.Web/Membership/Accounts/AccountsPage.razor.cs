@@ -24,6 +24,8 @@ public sealed partial class AccountsPage
 
     [Inject] private Invitations Invitations { get; set; } = null!;
 
+    [Inject] private SignOuts SignOuts { get; set; } = null!;
+
     [Inject] private IOutbox Outbox { get; set; } = null!;
 
     [Inject] private IAudit Audit { get; set; } = null!;
@@ -56,7 +58,10 @@ public sealed partial class AccountsPage
         },
         "suspended" => $"{name} is suspended: the account can’t be used until you reinstate it. Their briefing spots go to others.",
         "reinstated" => $"{name} can sign in again.",
-        "ended" => $"{name} is signed out everywhere, and their tokens and links are revoked. Open pages close within 30 seconds.",
+        "ended" => $"{name} is signed out everywhere, and their passkeys, tokens and links are revoked. They can sign in by email. "
+            + "Open pages close within 30 seconds.",
+        "ended-sessions" => $"{name} is signed out everywhere, and their tokens and links are revoked. Their passkeys still work. "
+            + "Open pages close within 30 seconds.",
         _ => null,
     };
 
@@ -95,7 +100,7 @@ public sealed partial class AccountsPage
     {
         (null, _) => Task.CompletedTask,
         ({ } member, AccountAction.Invite) => InviteAgain(member),
-        ({ } member, AccountAction.EndSessions) => EndSessions(member),
+        ({ } member, AccountAction.EndSessions) => EndSessions(member, form.KeepsPasskeys),
         ({ } member, _) => Reinstate(member),
     };
 
@@ -130,16 +135,18 @@ public sealed partial class AccountsPage
         Navigation.NavigateTo(Place.At($"/admin/accounts?done=all-invited&count={invited}"));
     }
 
-    private async Task EndSessions(MemberId member)
+    private async Task EndSessions(MemberId member, bool keepsPasskeys)
     {
-        if (!IsAdmin && await Presence.ProfileOf(Grains, member) is { Duty: Duty.Admin })
+        if (!IsAdmin && (await Topics.Read(member, Viewer)).View is { Profile.Duty: Duty.Admin } or { Kept.Duty: Duty.Admin })
         {
             Refuse(MemberRefusals.OnlyAnAdmin);
             return;
         }
-        await Grains.GetGrain<IAccessGrain>(member.Value).EndOthers(null);
+        await SignOuts.Everywhere(member, keepsPasskeys);
         await Audit.Note(Viewer!.Member.Value, "session ended", $"all of {member}");
-        Finish("ended", member);
+        if (!keepsPasskeys)
+            await Audit.Note(Viewer.Member.Value, "passkey removed", $"all of {member}");
+        Finish(keepsPasskeys ? "ended-sessions" : "ended", member);
     }
 
     private async Task Suspend(SuspendInput form)

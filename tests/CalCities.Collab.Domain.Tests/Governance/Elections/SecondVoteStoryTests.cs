@@ -23,7 +23,8 @@ public sealed class SecondVoteStoryTests
 
         Assert.True(shortest.Count == 0, string.Join("\n\n", shortest.Values.Select(lines => string.Join("\n  ", lines))));
         Type[] corrections = [typeof(RecordCorrection.Absent), typeof(RecordCorrection.Attended), typeof(RecordCorrection.NeverHappened)];
-        Assert.Empty(typeof(ElectionCommand).GetNestedTypes().Concat(corrections).Except(tried));
+        Type[] onlyTheHubSends = [typeof(ElectionCommand.WithdrawDeparted)];
+        Assert.Empty(typeof(ElectionCommand).GetNestedTypes().Except(onlyTheHubSends).Concat(corrections).Except(tried));
         Assert.NotEqual(0, secondVotes);
         Assert.NotEqual(0, changedResults);
     }

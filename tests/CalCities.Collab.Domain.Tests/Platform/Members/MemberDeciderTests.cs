@@ -148,7 +148,7 @@ public sealed class MemberDeciderTests
     {
         var suspended = Account.Given(Joined, new MemberEvent.Seated(Committee, Role.Member)).When(new MemberCommand.Suspend("Left office"), Staff).ThenRecorded(new MemberEvent.Suspended("Left office"));
 
-        Assert.Null(MemberDecider.GetFact(suspended.State));
+        Assert.IsType<SuspendedFact>(MemberDecider.GetFact(suspended.State));
         suspended.When(new MemberCommand.Suspend("Again"), Staff).ThenNothing();
         suspended.When(new MemberCommand.Describe(null, "Mayor", "Davis", Duty.None), Staff).ThenRefused(MemberRefusals.IsSuspended);
         suspended.When(new MemberCommand.Sit(Council), Staff).ThenRefused(MemberRefusals.IsSuspended);

@@ -105,7 +105,8 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
 
         var cells = (await admin.Read("/admin/audit?person=admin")).Says("td.wraps");
 
-        Assert.Equal(["Mayor, Danville", "Mayor, Danville", "all of Mayor, Danville", "Mayor, Danville"], cells.Take(4));
+        Assert.Equal(
+            ["Mayor, Danville", "Mayor, Danville", "all of Mayor, Danville", "all of Mayor, Danville", "Mayor, Danville"], cells.Take(5));
     }
 
     private static Task<HttpResponseMessage> Send(HttpClient staff, string action, MemberId member, params (string, string)[] more) =>

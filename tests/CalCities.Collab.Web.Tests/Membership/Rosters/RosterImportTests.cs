@@ -130,7 +130,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
         Assert.Empty(await access.Sessions());
         Assert.Equal(["Mayor, Davis, Chair, sacramento-valley, False", "Vice Mayor, Davis, Alternate, sacramento-valley, True"], await Roster(hub));
-        Assert.Null((await hub.Grains.GetGrain<IFactGrain>(GrainId.Create("member", MemberId.OfEmail("new@davis.example").Value)).GetFact()).Fact);
+        Assert.Null(await hub.Grains.FactOf(MemberId.OfEmail("new@davis.example")));
         Assert.Equal(RosterStage.Undone, (await hub.Services.GetRequiredService<RosterQueries>().Last(Cancel))[0].Stage);
     }
 

@@ -56,6 +56,22 @@ public sealed class PasskeyTests(OneHost shared) : IClassFixture<OneHost>, IAsyn
     }
 
     [Theory]
+    [InlineData(true, false), InlineData(true, true), InlineData(false, false), InlineData(false, true)]
+    public async Task Signing_someone_out_everywhere_stops_a_lost_phone_s_passkey_unless_passkeys_are_kept(bool byStaff, bool keeps)
+    {
+        using var member = await Make(mayorId);
+        using var staff = await host.Browser(await host.Join($"staff-{Guid.NewGuid():N}", "Advocate", null, Duty.Staff));
+        (string, string)[] choice = keeps ? [("keeps-passkeys", "on")] : [];
+
+        using var answer = byStaff
+            ? await staff.Post("/admin/accounts", "AccountInput", [("do", "EndSessions"), ("member", mayorId), .. choice])
+            : await member.Post("/me", "SignOutEverywhereInput", choice);
+
+        using var phone = await host.Browser(null);
+        Assert.Equal(keeps ? "/" : Failed, await SignIn(phone));
+    }
+
+    [Theory]
     [InlineData("another site")]
     [InlineData("another site's frame")]
     [InlineData("another domain's passkey")]

@@ -20,13 +20,15 @@ internal sealed class RosterSending(ICommandDispatcher dispatcher, IGrainFactory
 
     private readonly ConcurrentQueue<RefusedChange> refused = [];
 
-    /// <summary>People, then seats that end, then those that begin, then alternates. Answers what was refused, by line.</summary>
+    /// <summary>People, then seats that end, those that begin, alternates, and suspensions. Answers what was refused, by line.</summary>
     public async Task<RefusedChange[]> Send(RosterPlan plan)
     {
         await All("p", plan.People, Person);
         await All("v", plan.Seats.Where(seat => seat.Before is { } before && (seat.After is null || seat.After.By != before.By)), Vacate);
         await All("f", plan.Seats.Where(seat => seat.After is { For: null }), Fill);
         await All("a", plan.Seats.Where(seat => seat.After is { For: not null }), Fill);
+        // A suspended account can't be given a seat, so it gets back its earlier ones first.
+        await All("p", plan.People, Suspend);
         return [.. refused.Distinct().OrderBy(one => one.Line)];
     }
 
@@ -43,8 +45,6 @@ internal sealed class RosterSending(ICommandDispatcher dispatcher, IGrainFactory
             yield return ("describe", Described(after));
         if (before?.Seat != after.Seat)
             yield return ("sit", after.Seat is { } body ? new MemberCommand.Sit(body) : new MemberCommand.Rise());
-        if (after.IsSuspended && before is not { IsSuspended: true })
-            yield return ("suspend", new MemberCommand.Suspend("The roster that brought this account in was taken back."));
     }
 
     private static MemberCommand.Describe Described(PersonState person) =>
@@ -60,11 +60,18 @@ internal sealed class RosterSending(ICommandDispatcher dispatcher, IGrainFactory
                 if (!isWayBack)
                     return;
             }
-            else if (command is MemberCommand.Suspend)
-            {
-                await grains.GetGrain<IAccessGrain>(change.Member.Value).EndOthers(null);
-            }
         }
+    }
+
+    private async Task Suspend(string id, PersonChange change)
+    {
+        if (!change.After.IsSuspended || change.Before is { IsSuspended: true })
+            return;
+        MemberCommand suspend = new MemberCommand.Suspend("The roster that brought this account in was taken back.");
+        if (await Validate(change.Member, $"{id}:suspend", suspend) is { } refusal)
+            refused.Enqueue(new(change.Line, change.Member, null, refusal.Sentence));
+        else
+            await grains.GetGrain<IAccessGrain>(change.Member.Value).EndOthers(null);
     }
 
     private Task Vacate(string id, SeatChange seat) =>

@@ -19,6 +19,8 @@ public static class FloorElectionRefusals
         "This office was just voted on by ballot, so another vote takes ballots too. Plan the election on its own page.");
     public static readonly Refusal NoElection = new("NoElection", "No election is under way. The chair presses Elect an officer first.");
     public static readonly Refusal NotEligible = new("NomineeNotEligible", "Choose someone who has a voting seat in this group.");
+    public static readonly Refusal AccountSuspended = new("NomineeSuspended",
+        "That member has left office, or their account is suspended. Choose someone else.");
     public static readonly Refusal NotNominated = new("NotNominated", "That member isn’t nominated. Enter the nomination first.");
     public static readonly Refusal OwnSecond = new("OwnSecond", "The nominator can’t also second. Choose another member, or nobody.");
     public static readonly Refusal SecondedAlready = new("SecondedAlready", "This nomination has a second already. You can speak for it.");
@@ -44,6 +46,10 @@ public static class FloorElectionRefusals
 
     public static Refusal NominatedAlready(string name) => new("NominatedAlready",
         $"{MinutesNames.AsSubject(name)} is nominated already. Choose someone else.");
+
+    public static Refusal CandidateGone(string name) => new("CandidateGone",
+        $"{MinutesNames.AsSubject(name)} has no seat now, or a suspended account. Enter that they withdraw. "
+        + "Or ask league staff to reinstate the account, or to record that they left office.");
 
     public static Refusal WaitsForVoters(DateTimeOffset until) => new("WaitsForVoters",
         "Someone who could vote earlier for this office is marked as away. They can check in again, or check out on their own device. "

@@ -32,6 +32,8 @@ internal static class NominationRules
             return refusal;
         if (context.Business.Election is not { } election)
             return FloorElectionRefusals.NoElection;
+        if (IsSuspended(context, c.Member))
+            return FloorElectionRefusals.AccountSuspended;
         if (context.Roll.Find(c.Member) is null || context.Decision.GetFact<MemberFact>(c.Member.Stream) is not { } nominee)
             return FloorElectionRefusals.NotEligible;
         if (election.Find(c.Member) is { } known)
@@ -74,7 +76,10 @@ internal static class NominationRules
         var isTheSame = nomination.State == (c.Accepts ? NomineeState.Accepted : NomineeState.Withdrawn);
         if (isTheSame && (nomination.IsOwnAnswer || !isOwn))
             return Decision<MeetingEvent>.Accept();
-        if (nomination.IsOwnAnswer && !isOwn)
+        var isGone = IsSuspended(context, c.Member) || context.Roll.Find(c.Member) is null;
+        if (c.Accepts && isGone)
+            return FloorElectionRefusals.CandidateGone(nomination.Name);
+        if (nomination.IsOwnAnswer && !isOwn && !isGone)
             return FloorElectionRefusals.OwnAnswer;
         if (context.Session.Top is not null || election.IsDecidedIn(context.Session))
             return FloorElectionRefusals.BeingVotedOn;
@@ -102,10 +107,10 @@ internal static class NominationRules
             return MeetingRefusals.NotNow;
         if (context.Business.Election is not { } election || election.IsDecidedIn(context.Session))
             return FloorElectionRefusals.NoElection;
-        if (election.NextIn(context.Session)?.Member != c.Member)
+        if (election.NextIn(context.Session) is not { } next || next.Member != c.Member)
             return FloorElectionRefusals.NotNext;
-        if (context.Roll.Find(c.Member) is null)
-            return FloorElectionRefusals.NotEligible;
+        if (context.Roll.Find(c.Member) is null || IsSuspended(context, c.Member))
+            return FloorElectionRefusals.CandidateGone(next.Name);
         if (ValidateOffice(context, election.Office) is { } notHere)
             return notHere;
 
@@ -132,6 +137,9 @@ internal static class NominationRules
 
     private static ImmutableArray<EarlierVote> OtherVotes(MeetingContext context, ElectiveOffice office) =>
         [.. SecondVoteRules.OfOthers(office, MeetingId.Of(context.Decision.To), context.Decision)];
+
+    private static bool IsSuspended(MeetingContext context, MemberId member) =>
+        context.Decision.GetFact<SuspendedFact>(member.Stream) is not null;
 
     private static GroupFact? GroupOf(MeetingContext context) => context.Decision.GetFact<GroupFact>(context.Plan.Group.Stream);
 }

@@ -17,8 +17,9 @@ internal static class AttendanceRules
             return MeetingRefusals.SeatedElsewhere;
         if (CouldVoteTwice(context.Session, c))
             return MeetingRefusals.VotedElsewhere;
-        var alternateDisplaces = c.Occupant != c.Seat && seat.Occupant != c.Occupant && context.Session.TakesPart(seat);
-        if (alternateDisplaces && seat.Occupant == seat.Holder)
+        var isAlternate = c.Occupant != c.Seat || seat.Seat.HasOnlyAlternates();
+        var alternateDisplaces = isAlternate && seat.Occupant != c.Occupant && context.Session.TakesPart(seat);
+        if (alternateDisplaces && !seat.HasAlternateIn())
             return MeetingRefusals.HolderSits;
         if (alternateDisplaces && !context.KeepsRoll)
             return MeetingRefusals.AlternateSits;

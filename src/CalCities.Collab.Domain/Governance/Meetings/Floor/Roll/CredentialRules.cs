@@ -15,7 +15,8 @@ public static class CredentialRules
     public static string Report(Session session)
     {
         var present = session.Roll.Seats.Values.Where(seat => seat.IsPresent).ToList();
-        var (alternates, units) = (present.Count(seat => seat.Occupant != seat.Holder), session.Roll.IsByCity ? "member cities" : "seats");
+        var alternates = present.Count(seat => seat.HasAlternateIn());
+        var units = session.Roll.IsByCity ? "member cities" : "seats";
         return Invariant($"Represented: {present.Count} of {session.Roll.Filled} {units}, {alternates} of them by an alternate. ")
             + Invariant($"A quorum is {session.QuorumNeeded}, and is {(session.HasQuorum ? "" : "not ")}present.");
     }

@@ -3,7 +3,7 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A group's seats as a roll has them. Alternates: those who are named for no single seat, but for their city's.</summary>
-internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates)
+internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies)
 {
     public static GroupSeats Of(GroupFact body)
     {
@@ -19,7 +19,9 @@ internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray
                     {
                         IsSecretary = holder == body.Secretary,
                     };
-        return new([.. seats], [.. alternates[null]]);
+        var withoutDelegate = body.AlternatesWithoutDelegate()
+            .Select(city => new RollSeat(city.First(), Role.Alternate, city.Key, [.. city.Skip(1)])).ToList();
+        return new([.. seats, .. withoutDelegate], [.. alternates[null]], Math.Max(0, body.Vacancies - withoutDelegate.Count));
     }
 
     public bool Names(MemberId member, RollSeat seat) =>

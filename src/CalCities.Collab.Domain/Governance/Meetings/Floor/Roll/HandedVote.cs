@@ -7,6 +7,6 @@ public sealed record HandedVote(MemberId Holder, MemberId Alternate)
 
     /// <summary>The seat that an alternate has now comes before one that they have left.</summary>
     public static ImmutableList<HandedVote> In(Roll? roll) => roll is null ? [] : Known.Get(roll.Seats, static seats => seats.Values
-        .Where(seat => seat.Occupant is { } sits && sits != seat.Holder).OrderBy(seat => !seat.IsOccupied)
+        .Where(seat => seat.HasAlternateIn()).OrderBy(seat => !seat.IsOccupied)
         .Select(seat => new HandedVote(seat.Holder, seat.Occupant!.Value)).ToImmutableList());
 }

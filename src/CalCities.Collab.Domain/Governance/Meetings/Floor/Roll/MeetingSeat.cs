@@ -9,6 +9,9 @@ public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, Immutab
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSecretary { get; init; }
 
+    /// <summary>A city without a delegate keeps its seat under the name of one of its alternates, who doesn't outrank the other.</summary>
+    public bool HasOnlyAlternates() => Role == Role.Alternate;
+
     public bool ReadsAs(RollSeat? other) => other is not null
         && (Holder, Role, By, IsSecretary) == (other.Holder, other.Role, other.By, other.IsSecretary)
         && Alternates.SequenceEqual(other.Alternates);
@@ -26,6 +29,9 @@ public sealed record MeetingSeat(RollSeat Seat, Attendance Attendance, bool IsRe
     public MemberId Holder => Seat.Holder;
 
     public bool IsPresent => Attendance == Attendance.Present;
+
+    /// <summary>Whoever sits here, or sat here last, is an alternate.</summary>
+    public bool HasAlternateIn() => Occupant is { } sits && (sits != Holder || Seat.HasOnlyAlternates());
 
     /// <summary>Present, or only stepped out.</summary>
     public bool IsOccupied => Attendance is Attendance.Present or Attendance.SteppedOut;

@@ -15,8 +15,8 @@ internal static class RollRules
             return MeetingRefusals.OfAnotherGroup;
         if (context.Decision.GetFact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group)
             return MeetingRefusals.NoSuchGroup;
-        var (seats, alternates) = GroupSeats.Of(group);
-        return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, context.Byline)
+        var (seats, alternates, vacancies) = GroupSeats.Of(group);
+        return new MeetingEvent.RollOpened(seats, alternates, vacancies, group.Rules, group.Power, context.Byline)
         {
             Group = c.Group,
             MinutesForm = MinutesForms.OfNewRoll,
@@ -41,11 +41,11 @@ internal static class RollRules
         var now = GroupSeats.Of(body);
         var vacated = roll.Seats.Values.Select(seat => seat.Holder).Except(now.Seats.Select(seat => seat.Holder)).ToImmutableArray();
         var changed = now.Seats.RemoveAll(seat => seat.ReadsAs(roll.Find(seat.Holder)?.Seat));
-        if (vacated.IsEmpty && changed.IsEmpty && body.Vacancies == roll.Vacancies && now.Alternates.SequenceEqual(roll.Alternates))
+        if (vacated.IsEmpty && changed.IsEmpty && now.Vacancies == roll.Vacancies && now.Alternates.SequenceEqual(roll.Alternates))
             return Decision<MeetingEvent>.Accept();
         var emptied = from seat in now.Seats
                       where roll.Find(seat.Holder) is { IsOccupied: true, Occupant: { } sits } && !now.Names(sits, seat)
                       select seat.Holder;
-        return new MeetingEvent.RollRevised(vacated, changed, [.. emptied], now.Alternates, body.Vacancies);
+        return new MeetingEvent.RollRevised(vacated, changed, [.. emptied], now.Alternates, now.Vacancies);
     }
 }

@@ -66,7 +66,8 @@ internal static class ElectionActions
         foreach (var nominee in election.Nominations)
         {
             var isOwn = nominee.Member == room.Me;
-            if (!isOwn && (nominee.IsOwnAnswer || !EntersForOthers(room)))
+            var answersAlone = nominee.IsOwnAnswer && room.Session!.Roll.Find(nominee.Member) is not null;
+            if (!isOwn && (answersAlone || !EntersForOthers(room)))
                 continue;
             if (nominee.State != NomineeState.Accepted && room.Session!.Business.Leeway.TakesNominations)
             {

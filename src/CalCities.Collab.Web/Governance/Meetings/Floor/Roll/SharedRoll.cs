@@ -76,7 +76,7 @@ internal sealed class SharedRoll
         RowOf(seat, room.IsConnected(seat) ? room : room with { Connected = FrozenSet.Create(StringComparer.Ordinal, room.Me.Value) }));
 
     private static RollRow RowOf(MeetingSeat seat, Room room) => new(
-        seat, room.NameOf(seat) + (seat.Occupant is { } sits && sits != seat.Holder ? " (alternate)" : ""), Where(seat, room),
+        seat, room.NameOf(seat) + (seat.HasAlternateIn() ? " (alternate)" : ""), Where(seat, room),
         ShowsVotes(room) ? VoteOf(seat, room.View, room.Session!.Vote!) : null);
 
     public static string Where(MeetingSeat seat, Room room) => seat.Attendance switch
