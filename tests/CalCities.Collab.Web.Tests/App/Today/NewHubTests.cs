@@ -57,6 +57,9 @@ public sealed class NewHubTests : IAsyncLifetime
         Assert.Equal(["Chico: enter 3 to 30 seats. Nothing was saved."], refused.Says(".refusal"));
         await admin.Press(refused, "Save", ("size-chico", 7));
         await admin.Press(form, "Save", ("checked-woodland", "on"));   // A form from before leaves Chico as it is now.
+        var asked = await admin.Press(form, "Save", ("size-chico", 9));
+        Assert.Equal(["Chico: someone saved 7 meanwhile. Nothing was saved. Save again to replace it."], asked.Says(".refusal"));
+        await admin.Press(await admin.Press(asked, "Save"), "Save", ("size-chico", 7));
 
         Assert.Equal("Council 5 members; 3 are a majority", await CouncilOf("davis"));
         Assert.Equal("Council 7 members; 4 are a majority", await CouncilOf("chico"));
