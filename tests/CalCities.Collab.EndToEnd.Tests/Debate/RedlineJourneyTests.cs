@@ -21,6 +21,7 @@ public sealed class RedlineJourneyTests(DemonstrationHub hub, Chromium chromium)
         await author.Page.GetByRole(AriaRole.Button, new() { Name = "Attach it with its comments" }).ClickAsync();
         await Assertions.Expect(author.Page.GetByLabel("Files to post")).ToContainTextAsync("Notes.docx");
         await Assertions.Expect(author.Page.GetByText("is not attached yet")).ToHaveCountAsync(0);
+        await Assertions.Expect(author.Page.GetByLabel("Attach files")).ToBeFocusedAsync();
         await author.PostButton().ClickAsync();
 
         await Assertions.Expect(author.Page.GetByLabel("Attached files")).ToContainTextAsync("Notes.docx");

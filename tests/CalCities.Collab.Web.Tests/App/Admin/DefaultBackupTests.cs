@@ -10,6 +10,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
+using CalCities.Collab.StoredFiles;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.Configuration;
@@ -23,6 +24,7 @@ public sealed class DefaultBackupTests : IDisposable
     private static readonly MemberId Admin = new("admin"), Mayor = new("mayor"), Staff = new("staff");
     private static readonly MeetingId Meeting = new("eq-june");
     private static readonly ThreadId Thread = new("bins");
+    private static readonly UploadKey Filing = new(UploadKey.FilingKind, new('a', 64));
 
     private readonly string folder = Migrated.Folder();
 
@@ -91,11 +93,11 @@ public sealed class DefaultBackupTests : IDisposable
         await using var host = await WholeHost.Start(Database("restored"));
         Assert.Equal((CredentialState.Ended, null), await WaysIn(host, credential));
         using var admin = await host.Browser(Admin);
-        var undone = (await admin.Read("/admin")).Says("td .line").SkipWhile(line => line != RecoveryStatus.KnownToRepeat).Skip(1).Take(3);
+        var undone = (await admin.Read("/admin")).Says("td .line").SkipWhile(line => line != RecoveryStatus.KnownToRepeat).Skip(1).Take(4);
         Assert.Equal(
             [
                 "a file of the post at /threads/bins#post-p1 was erased.", "the account of mayor@davis.example was suspended.",
-                "the post at /threads/bins#post-p1 was withheld.",
+                $"the file at {Filing.Address()} was erased.", "the post at /threads/bins#post-p1 was withheld.",
             ],
             undone.Select(line => line.Split(": ")[^1]).Order(StringComparer.Ordinal));
         Assert.Equal(0, await Run("restore", older, "--end-sessions", Database("scripted")));
@@ -155,6 +157,9 @@ public sealed class DefaultBackupTests : IDisposable
         await Send(Mayor, Thread, new ThreadCommand.RequestWithholding(new("p1"), TextAction.Withhold, [memo], "Privileged"));
         await Send(Staff, Thread, new ThreadCommand.DecideWithholding(1, IsConfirmed: true));
         await host.Do(Mayor, new MemberCommand.Suspend("Left the city"));
+        var clerk = await host.Join("clerk", "Clerk", null, Duty.Clerk);
+        await Send(Staff, StoredFilesId.League, new StoredFileCommand.RequestErasure(Filing, "An address"));
+        await Send(clerk, StoredFilesId.League, new StoredFileCommand.ConfirmErasure(1, []));
         var end = await host.Services.GetRequiredService<RecordQueries>().Head();
         var recovery = host.Services.GetRequiredService<RecoveryQueries>();
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));

@@ -118,10 +118,12 @@ public sealed partial class Composer
         return Forget(file);
     }
 
-    private Task Forget(UnansweredFile file)
+    /// <summary>The pressed button goes with its question, so the focus returns to Attach.</summary>
+    private async Task Forget(UnansweredFile file)
     {
         unanswered = unanswered.Remove(file);
-        return Files.Discard(UnansweredFile.KindOf(Me), file.Question.Hash);
+        await CallScript("focusFiles");
+        await Files.Discard(UnansweredFile.KindOf(Me), file.Question.Hash);
     }
 
     /// <summary>A file as the draft in the browser holds it.</summary>

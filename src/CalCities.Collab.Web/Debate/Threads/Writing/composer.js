@@ -74,5 +74,6 @@ export async function connect(root, owner) {
     composer?.connect(owner);
     /** @param {import('./writing-box.js').AttachedFile} file */
     const attach = file => composer?.replaceFile(file.hash, file);
-    return { attach, forget: () => composer?.forget(), stop: () => composer?.stop() };
+    const focusFiles = () => composer?.find('[type="file"]').focus({ preventScroll: true });
+    return { attach, focusFiles, forget: () => composer?.forget(), stop: () => composer?.stop() };
 }
