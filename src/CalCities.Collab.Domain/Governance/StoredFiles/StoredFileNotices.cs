@@ -8,9 +8,9 @@ namespace CalCities.Collab.StoredFiles;
 public sealed class StoredFileNotices : INoticeRules<StoredFileEvent, StoredFilesView>
 {
     public static readonly NoticeType Requested =
-        new("erasure-requested", InboxKind.Mentions, (profile, _) => StoredFileRights.MayConfirm(profile)) { StandsAlone = true };
+        new("erasure-requested", InboxKind.Reviews, (profile, _) => StoredFileRights.MayConfirm(profile)) { StandsAlone = true };
 
-    public static readonly NoticeType Done = new("erasure-done", InboxKind.Mentions, NoticeType.AnyMember) { StandsAlone = true };
+    public static readonly NoticeType Done = new("erasure-done", InboxKind.Reviews, NoticeType.AnyMember) { StandsAlone = true };
 
     private const string Title = "Uploaded files";
 
