@@ -23,6 +23,9 @@ public sealed class BeforeMeetingTests(DemonstrationHub hub, Chromium chromium) 
         await staff.Page.GetByLabel("Committee and meeting").SelectOptionAsync("eq-later");
         Assert.Empty(await staff.SeriousBarriers());
         await Press(staff, "Put on the agenda");
+        await Expect(staff.Page.GetByText("Added 1 bill")).ToBeVisibleAsync();
+        await staff.Page.ReloadAsync();
+        await staff.Loaded();
         await Press(staff, "Undo");
         await Expect(staff.Page.GetByText("Undone.")).ToBeVisibleAsync();
         await Press(staff, "Put on the agenda");

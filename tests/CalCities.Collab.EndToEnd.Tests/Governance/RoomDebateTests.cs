@@ -42,6 +42,7 @@ public sealed class RoomDebateTests(DemonstrationHub hub, Chromium chromium)
         await Expect(discussion.GetByRole(AriaRole.Group, new() { Name = "Where the room stands" })).ToContainTextAsync("1 ▲ Support");
         Assert.Empty(await chair.SeriousBarriers());
 
+        await Expect(discussion).ToContainTextAsync("Only the group and staff read it.");
         await phone.WritingBox().FillAsync(Unsent);
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await Press(phone, "Yes");
@@ -60,6 +61,14 @@ public sealed class RoomDebateTests(DemonstrationHub hub, Chromium chromium)
         await Expect(chair.Page.Locator("body")).Not.ToContainTextAsync("wells?");
         await chair.Page.GotoAsync($"/threads/{thread!.Split('/')[1]}");
         await Expect(chair.Posts().GetByText("during the meeting")).ToHaveCountAsync(2);
+
+        await committee.Do(new MeetingCommand.CallItem(1));
+        await Expect(Part(phone, "Discussion")).ToContainTextAsync("This box is still for item 3.");
+        await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);
+        await Press(phone, "Go on, and keep my text");
+        await Expect(phone.WritingBox()).ToHaveValueAsync("");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Finish it" }).ClickAsync();
+        await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);
         await Task.WhenAll(chair.Leave(), phone.Leave());
     }
 }

@@ -10,12 +10,15 @@ public sealed record ThreadFact(GroupId Group, BillId? Bill, string Title, Reade
 
     public bool IsRemoved { get; init; }
 
+    /// <inheritdoc cref="ThreadEvent.Opened.ForItem" />
+    public AgendaPlace? StartedFor { get; init; }
+
     /// <summary>Whether someone of this standing may read it.</summary>
     public bool MayBeReadBy(Profile profile) => ThreadRights.MayRead(profile, Group, Readers);
 
     public override ImmutableArray<StreamId> Parents() => Bill is { } bill ? [Group.Stream, bill.Stream] : [Group.Stream];
 
-    public override StreamId? RevealsSeatsOf() => Readers == Readers.AllMembers && Group.KeepsOwnRecord() ? Group.Stream : null;
+    public override StreamId? SendersGroup() => Group.Stream;
 }
 
 /// <summary>A thread, as deciding needs it. Bodies aren't here; rules read only their lengths.</summary>

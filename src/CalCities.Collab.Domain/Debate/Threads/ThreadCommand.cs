@@ -34,6 +34,10 @@ public abstract record ThreadCommand : ICommand
 
     bool ICommand.NamesSender => !TakesBack;
 
+    /// <summary>The group's meetings that are under way, since its sender may be recused in one.</summary>
+    ImmutableArray<StreamId> ICommand.NeedsNext(ImmutableArray<KnownFact> facts) =>
+        [.. facts.Select(known => known.Fact).OfType<GroupFact>().SelectMany(group => group.Sitting).Select(meeting => meeting.Stream)];
+
     /// <summary>It only removes something, which a member can always do.</summary>
     internal bool TakesBack => this is Withdraw or TakeBackAgreement or RemoveAttachment or RequestWithholding or FollowMeasure
         or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true };
@@ -67,6 +71,10 @@ public abstract record ThreadCommand : ICommand
         /// <summary>Set by the hub for a bill that is put on an agenda, whose meeting tells the group. No program can send it.</summary>
         [JsonIgnore]
         public bool IsForAgenda { get; init; }
+
+        /// <summary>Set by the hub when a first post in a meeting's room starts it. No program can send it.</summary>
+        [JsonIgnore]
+        public AgendaPlace? ForItem { get; init; }
     }
 
     /// <summary>Writes a post. A reply answers a post that is no reply itself; a quote may be of any post. Every mention stands in the body as "@Mayor, Davis".</summary>
@@ -163,7 +171,12 @@ public abstract record ThreadCommand : ICommand
 
     /// <summary>Closes an empty thread, and takes it out of lists and search. Reopening undoes that.</summary>
     [Kind("threads.remove")]
-    public sealed record Remove : ThreadCommand;
+    public sealed record Remove : ThreadCommand
+    {
+        /// <summary>Set by the hub when it undoes an opening: another's stance then keeps the thread too. No program can send it.</summary>
+        [JsonIgnore]
+        public bool OnlyIfUnused { get; init; }
+    }
 
     [Kind("threads.pin")]
     public sealed record Pin(PostId Id) : ThreadCommand;

@@ -53,6 +53,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var decision = Decide(state, command, by, context);
         if (decision.Refusal is not null)
             return decision;
+        if (!decision.Events.IsEmpty && RecusedWriters.Validate(state, command, by, context) is { } recused)
+            return recused;
         if (!decision.Events.IsEmpty && NamingRules.Validate(state, command, by, context) is { } refusal)
             return refusal;
         if (command.Knew is null || state is DiscussionThread.Unopened)
@@ -97,6 +99,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.SetBill c) => RepairRules.SetBill(BookOf(state), c, by, context),
             (_, ThreadCommand.Move c) => RepairRules.Move(BookOf(state), c, by, context),
             (_, ThreadCommand.CloseAsDuplicate c) => RepairRules.CloseAsDuplicate(state, c, by, context),
+            (_, ThreadCommand.Remove { OnlyIfUnused: true }) when IsUsed(state) => RepairRefusals.NotEmpty,
             (_, ThreadCommand.Remove) => RepairRules.Remove(state, by),
             (_, ThreadCommand.StopAsking c) => AskingRules.Stop(BookOf(state), c, by),
             (_, ThreadCommand.RequestWithholding c) => WithholdingRules.Request(BookOf(state), c, by),
@@ -151,12 +154,16 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var opened = new ThreadEvent.Opened(Byline.Of(by.Profile, c.Group), c.Group, group.Name, c.Bill, bill?.Number, title, c.Readers)
         {
             IsForAgenda = c.IsForAgenda,
+            ForItem = c.ForItem,
         };
         if (c.FirstPost is null)
             return opened;
         var posted = Post(ThreadFold.NewBook(opened, by.Member), c.FirstPost, by, context);
         return posted.Refusal is null ? Decision<ThreadEvent>.Accept([opened, .. posted.Events]) : posted;
     }
+
+    /// <summary>Someone other than its starter has written, answered or taken a stance in it.</summary>
+    private static bool IsUsed(DiscussionThread state) => BookOf(state).Writers.Any(writer => writer != BookOf(state).OpenedBy.Value);
 
     private static Decision<ThreadEvent> Close(DiscussionThread state, ThreadCommand.Close c, Actor.Person by)
     {
@@ -196,8 +203,6 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             return against;
         var meeting = c.During is { IsAcceptable: true } during ? context.GetFact<RoomFact>(during.Stream) : null;
         var isDuringMeeting = meeting?.IsUnderWayFor(book.About.Group) == true;
-        if (isDuringMeeting && meeting!.Recused.Contains(by.Member))
-            return ThreadRefusals.Recused;
         return new ThreadEvent.Posted(c.Id, Line(book, by), c.Stance, c.InReplyTo, c.Quote, body, Mentioned(c.Mentions, context))
         {
             Attachments = AttachmentRules.AsRecorded(c.Attachments),

@@ -24,6 +24,10 @@ public abstract record ThreadEvent
         /// <inheritdoc cref="ThreadHead.IsForAgenda" />
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsForAgenda { get; init; }
+
+        /// <summary>The item on which a first post in the room started it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public AgendaPlace? ForItem { get; init; }
     }
 
     [Kind("threads.posted.v1")]

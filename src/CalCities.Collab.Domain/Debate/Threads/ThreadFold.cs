@@ -8,7 +8,8 @@ internal static class ThreadFold
     private static readonly ImmutableHashSet<string> NoIds = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 
     public static ThreadBook NewBook(ThreadEvent.Opened e, MemberId by) =>
-        new(new(e.Group, e.Bill, e.Title, e.Readers), ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), NoIds)
+        new(new(e.Group, e.Bill, e.Title, e.Readers) { StartedFor = e.ForItem },
+            ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), NoIds)
         {
             OpenedBy = by,
             Writers = NoIds.Add(by.Value),

@@ -21,8 +21,6 @@ public static class ThreadRefusals
     public static readonly Refusal BodyTooLong = new("BodyTooLong", $"A post can have up to {ThreadDecider.MaxBodyLength:N0} characters. Shorten it, or send it as two.");
     public static readonly Refusal UnknownParent = new("UnknownParent", "The post you are replying to is not in this discussion.");
     public static readonly Refusal ReplyToReply = new("ReplyToReply", "Replies go one level deep. Reply to the original post and quote this one.");
-    public static readonly Refusal Recused = new("RecusedFromItem",
-        "You are recused from the item that is up, so you can’t take part in its debate. You can write again at the next item.");
     public static readonly Refusal BadQuote = new("BadQuote",
         $"A quote must be 1 to {ThreadDecider.MaxQuoteLength} characters from a post in this discussion.");
     public static readonly Refusal TooManyMentions = new("TooManyMentions",
@@ -91,4 +89,8 @@ public static class ThreadRefusals
 
     public static Refusal CitesRemovedPost(int number, PostState state) => new("CitesRemovedPost",
         $"Post #{number} is {(state == PostState.Hidden ? "hidden" : "withdrawn")}. Remove its number and its words from your text.");
+
+    public static Refusal Recused(string item) => new("RecusedFromItem",
+        $"You are recused from “{item}” in the meeting that is under way, so you can’t take part in its discussion. "
+        + "You can write here again once the chair has finished that item.");
 }

@@ -26,6 +26,8 @@ public abstract partial record MeetingCommand : ICommand
         ReviseRoll c => [c.Group.Stream],
         AddItem c => AgendaRules.NeedsOf(c.Item),
         AddItems c => AgendaRules.NeedsOf([.. c.All().Take(MeetingLimits.MaxItems)]),
+        PutBills { Bills.IsDefault: false } c => AgendaRules.NeedsOf([.. c.Bills.Select(bill => bill.Item).Take(MeetingLimits.MaxItems)]),
+        SetDiscussion c when c.Thread.Stream.IsWellFormed() => [c.Thread.Stream],
         Excuse c => [.. NeedsOf(c.Seat)],
         UndoExcuse c => [.. NeedsOf(c.Seat)],
         ChangeItem c => AgendaRules.NeedsOf(c.To),

@@ -50,6 +50,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             (Actor.Policy, MeetingCommand.ReviseItem c) => DocketItemRules.ReviseItem(state, c),
             (Actor.Policy, MeetingCommand.FollowMeasure c) => MeasureItemRules.FollowMeasure(state, c),
             (Actor.Policy, MeetingCommand.RemovePlacedItem c) => DocketItemRules.RemovePlacedItem(state, c.Source),
+            (Actor.Policy, MeetingCommand.FindDiscussions c) => DiscussionRules.Find(state, c, context),
+            (Actor.Policy, MeetingCommand.NoteDiscussion c) => DiscussionRules.Note(state, c),
             (Actor.Policy, MeetingCommand.RestateResolution c) => ResolutionMotionRules.Restate(state, c.Vote),
             (Actor.Policy, MeetingCommand.NoteChangedSource c) => CorrectionRules.NoteChangedSource(state, c),
             (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, context),
@@ -62,6 +64,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     private static Decision<MeetingEvent> WithAllThatFollows(MeetingContext context, MeetingCommand command)
     {
         var decision = CandidateRules.UnlessRunByCandidate(context, Decide(context, command));
+        decision = DiscussionRules.WithChangedBill(context.Meeting, decision);
         decision = SpeakingRules.ClosingComment(context.Meeting, decision, context.Time);
         decision = Takeover.WithNews(context.Meeting, decision, context.Decision);
         return DisputeRules.WithSettled(context, decision);
@@ -85,6 +88,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         Rearranged => Parts.Agenda | Parts.Absences,
         ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
+        DiscussionSet or BillsPut or BillsTakenBack => Parts.Agenda,
         ItemPulled => Parts.Agenda | Parts.Business,
         Excused or ExcuseUndone or RegretsSent or RegretsTakenBack => Parts.Absences,
         InvitationAccepted or AcceptanceTakenBack or AnswersRequested or StancesRequested => Parts.Absences,

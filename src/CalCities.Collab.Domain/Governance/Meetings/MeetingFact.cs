@@ -78,6 +78,9 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     /// <summary>The bills whose recommendations the next posting makes public.</summary>
     public ImmutableArray<BillNumbers.BillId> PublishesAdviceOn { get; init; } = [];
 
+    /// <summary>The items that have a discussion.</summary>
+    public ImmutableArray<DiscussedItem> Discussed { get; init; } = [];
+
     public override bool IsUnderWayFor(GroupId group) => group == Group && !IsNotBegun && !HasEnded;
 
     public override ImmutableArray<StreamId> Parents() =>
@@ -105,9 +108,8 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             Postings = plan.Postings,
             NoticeHours = plan.NoticeHours,
             OnTheFloor = up?.Resolution,
-            Recused = session is { Roll.Recusals.IsEmpty: false }
-                ? [.. session.Roll.Seats.Values.Where(session.IsOut).Select(seat => seat.Occupant ?? seat.Holder)]
-                : [],
+            Recusals = RecusalRules.InForce(meeting),
+            Discussed = ItemDiscussions.In(plan),
             HandedVotes = HandedVote.In((session ?? (meeting as Meeting.Adjourned)?.Session)?.Roll),
             IsNotBegun = meeting is Meeting.Planned or Meeting.Cancelled || session?.Phase == Phase.RollOpen,
             BeganEarly = (session ?? (meeting as Meeting.Adjourned)?.Session)?.Business.BeganEarly,

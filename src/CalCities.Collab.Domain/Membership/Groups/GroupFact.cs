@@ -85,6 +85,8 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
         return ofCities.Where(seat => seat.Value.Role is Role.Alternate or Role.SeatedAlternate && !withDelegate.Contains(seat.Value.By))
             .ToLookup(seat => seat.Value.By!.Value, seat => new MemberId(seat.Key));
     }
+    /// <summary>Its meetings that are under way.</summary>
+    public ImmutableArray<Meetings.MeetingId> Sitting { get; init; } = [];
 
     /// <summary>Eligible officials can take a seat, and read its members-only threads, without asking anyone.</summary>
     public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && !HasEnded;

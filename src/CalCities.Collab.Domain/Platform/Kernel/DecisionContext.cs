@@ -25,8 +25,8 @@ public abstract record Fact
     /// <summary>The streams that its aggregate belongs to, such as a thread's group. See <see cref="ICommand.NeedsParents"/>.</summary>
     public virtual ImmutableArray<StreamId> Parents() => [];
 
-    /// <summary>The group whose hidden seats an act here could reveal, if any. See <see cref="ICommand.NamesSender"/>.</summary>
-    public virtual StreamId? RevealsSeatsOf() => null;
+    /// <summary>The group whose hidden seats and recusals bear on an act here. See <see cref="ICommand.NamesSender"/>.</summary>
+    public virtual StreamId? SendersGroup() => null;
 }
 
 /// <summary>A fact, the stream that told it, and that stream's version then; no fact when nothing is there to tell.</summary>
@@ -47,15 +47,18 @@ public interface ICommand
     /// <summary>Whether deciding also needs the facts of its aggregate's <see cref="Fact.Parents"/>.</summary>
     bool NeedsParents => false;
 
-    /// <summary>Whether its readers see who sent it, so that deciding needs the fact of <see cref="Fact.RevealsSeatsOf"/>.</summary>
+    /// <summary>Whether its readers see who sent it, so that deciding needs the fact of <see cref="Fact.SendersGroup"/>.</summary>
     bool NamesSender => false;
 
     /// <summary>What it needs beside <see cref="NeedsAt"/>, once its aggregate's own fact is known.</summary>
     ImmutableArray<StreamId> NeedsBeside(Fact? own)
     {
         var parents = NeedsParents ? own?.Parents() ?? [] : [];
-        return NamesSender && own?.RevealsSeatsOf() is { } group ? parents.Add(group) : parents;
+        return NamesSender && own?.SendersGroup() is { } group ? parents.Add(group) : parents;
     }
+
+    /// <summary>What it also needs once all of those facts are known, because one of them names it.</summary>
+    ImmutableArray<StreamId> NeedsNext(ImmutableArray<KnownFact> facts) => [];
 
     Pace Pace => Pace.Ordinary;
 

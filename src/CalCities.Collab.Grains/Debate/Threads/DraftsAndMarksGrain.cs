@@ -14,6 +14,10 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
     [Alias("Draft")]
     Task<Draft?> Draft(string place);
 
+    /// <summary>All of the member's drafts, the one last changed last.</summary>
+    [Alias("Drafts")]
+    Task<ImmutableList<Draft>> AllDrafts();
+
     /// <summary>Keeps a draft unless a later revision of that place is kept already; an empty one is put away. False: too long, or no place.</summary>
     [Alias("Save")]
     Task<bool> Save(Draft draft);
@@ -88,6 +92,8 @@ internal sealed class DraftsAndMarksGrain(
     private IGrainTimer? storingMarks;
 
     public Task<Draft?> Draft(string place) => Task.FromResult(drafts.State.Drafts.Find(draft => string.Equals(draft.Place, place, StringComparison.Ordinal)));
+
+    public Task<ImmutableList<Draft>> AllDrafts() => Task.FromResult(drafts.State.Drafts);
 
     public async Task<bool> Save(Draft draft)
     {

@@ -139,16 +139,22 @@ internal sealed class CommandDispatcher(
     {
         var own = command.NeedsParents || command.NamesSender ? await Ask(to) : null;
         var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(own?.Fact));
-
-        // A policy's facts must include the event that it follows.
-        var asked = needs.Distinct().Select(need => actor is Actor.Policy ? Grain<IFactGrain>(need).GetSettledFact() : Ask(need));
-        ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
+        var facts = await ReadFacts(actor, needs);
+        if (command.NeedsNext(facts) is { IsEmpty: false } next)
+            facts = facts.AddRange(await ReadFacts(actor, next.Except(needs)));
         var delivery = new Delivery<TCommand>(Grain<ICommandedGrain<TCommand>>(to), to, id, command, actor, facts);
         if (checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(check => check.Takes(command)) is { } check)
             return await check.Deliver(delivery);
         if (actor is Actor.Person { Profile.Body: not null } person && command.Joins(to, (own ?? await Ask(to)).Fact) is { } topic)
             return await DeliverThroughGuard(delivery, person, topic);
         return await delivery.Execute(null);
+    }
+
+    /// <summary>A policy's facts must include the event that it follows.</summary>
+    private async Task<ImmutableArray<KnownFact>> ReadFacts(Actor actor, IEnumerable<StreamId> needs)
+    {
+        var asked = needs.Distinct().Select(need => actor is Actor.Policy ? Grain<IFactGrain>(need).GetSettledFact() : Ask(need));
+        return [.. await Task.WhenAll(asked)];
     }
 
     /// <summary>Delivers what a council member says once the serial meeting guard has counted it.</summary>

@@ -257,6 +257,8 @@ public sealed partial class Discussion : LiveComponent
             : Composer.PostOf(draft, model?.OwnStance ?? Stance.None) with { During = Meeting?.Meeting };
         var outcome = await Execute(Thread, draft.Command, command);
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
+        if (outcome is Outcome.Recorded && edited is null)
+            Meeting?.Posted?.Invoke(draft.Post);
         // The offer of conditions would cover her post.
         if (outcome is Outcome.Recorded && model is not null && ownConditions is { HasDraft: false })
             model.AsksConditions = false;
@@ -272,5 +274,9 @@ public sealed partial class Discussion : LiveComponent
 
     private void CloseForm() => Change(() => model?.CloseForm());
 
-    private void SignalWriting() => thread?.Signal(PresenceSignal.Writing);
+    private void SignalWriting()
+    {
+        thread?.Signal(PresenceSignal.Writing);
+        Meeting?.Writing?.Invoke();
+    }
 }

@@ -11,6 +11,12 @@ public sealed record InMeeting(MeetingId Meeting, DateTimeOffset Since, Immutabl
     /// <summary>Gives a writer the floor. Null for all but those who preside.</summary>
     public Func<MemberId, Task>? GiveFloor { get; init; }
 
+    /// <summary>Told as she types.</summary>
+    public Action? Writing { get; init; }
+
+    /// <summary>Told when her post is recorded.</summary>
+    public Action<PostId>? Posted { get; init; }
+
     public StanceTally StancesIn(ThreadView view) => StanceTally.Of(view, Present);
 
     /// <summary>How many posts were written since the item was called.</summary>

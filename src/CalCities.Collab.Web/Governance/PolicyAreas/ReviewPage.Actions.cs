@@ -10,7 +10,7 @@ using Microsoft.JSInterop;
 
 namespace CalCities.Collab.PolicyAreas;
 
-/// <summary>What a key or a button of the review does. Watch, Refer, Assign and PutOnAgenda also track the bill.</summary>
+/// <summary>What a key or a button of the review does. Watch, Refer and Assign also track the bill.</summary>
 public enum ReviewAction
 {
     Track,
@@ -72,9 +72,13 @@ public sealed partial class ReviewPage
                 return "";
             }
 
-            await Act(asked, new GroupId(inArea), [.. rows.Select(ChangeOf).OfType<MarkChange>()], new MemberId(lead));
-            if (asked == ReviewAction.PutOnAgenda && refused is null)
-                Navigation.NavigateTo(PutOnAgendaLink.Of(rows.Select(row => new BillId(row.Bill)), new GroupId(inArea)));
+            var area = new GroupId(inArea);
+            MarkChange[] changes = [.. rows.Select(ChangeOf).OfType<MarkChange>()];
+            // That page tracks the bills when its form is sent.
+            if (asked == ReviewAction.PutOnAgenda)
+                Navigation.NavigateTo(PutOnAgendaLink.Of(changes.Select(change => new MarkInLink(area, change.To).InLink()), area));
+            else
+                await Act(asked, area, changes, new MemberId(lead));
             return "";
 
             MarkChange? ChangeOf(PressedRow row) => Enum.TryParse<Verdict>(row.Verdict, out var seen)
@@ -132,7 +136,7 @@ public sealed partial class ReviewPage
 
     private string Result(ReviewAction action, GroupId inArea, MemberId lead) => action switch
     {
-        ReviewAction.Track or ReviewAction.PutOnAgenda => "tracked",
+        ReviewAction.Track => "tracked",
         ReviewAction.SetAside => "set aside",
         ReviewAction.Watch => "tracked, and the league’s position is Watch",
         ReviewAction.Refer => $"tracked, and referred to {areas.FirstOrDefault(one => one.Group == inArea)?.Name}",

@@ -10,6 +10,9 @@ internal static class PutOnAgendaLink
     public const int MaxBills = 30;
 
     /// <summary>With one bill too many at most, by which that page knows to refuse.</summary>
-    public static string Of(IEnumerable<BillId> bills, GroupId? committee) =>
+    public static string Of(IEnumerable<BillId> bills, GroupId? committee) => Of(bills.Select(bill => bill.Value), committee);
+
+    /// <summary>The same for bills that each come with the mark that the review is to give them.</summary>
+    public static string Of(IEnumerable<string> bills, GroupId? committee) =>
         $"/admin/agenda?bills={string.Join(',', bills.Take(MaxBills + 1))}{(committee is null ? "" : $"&group={committee}")}";
 }

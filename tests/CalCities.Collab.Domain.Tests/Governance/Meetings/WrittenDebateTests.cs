@@ -35,15 +35,16 @@ public sealed class WrittenDebateTests
         Assert.True(IsMarked(Post(recused, Ben)));
         Assert.False(IsMarked(Post(Posted, Ana)));
         Assert.False(IsMarked(Post(InSession.Do(Chair, new Adjourn()), Ana)));
-        Assert.Equal(ThreadRefusals.Recused, Post(recused, Ana).Refusal);
+        Assert.Equal(ThreadRefusals.Recused("Solid waste"), Post(recused, Ana).Refusal);
 
         static bool IsMarked(Decision<ThreadEvent> decision) => decision.Events.OfType<ThreadEvent.Posted>().Single().IsDuringMeeting;
     }
 
     private static Decision<ThreadEvent> Post(FakeMeeting meeting, Actor.Person by) =>
         new FakeAggregate<ThreadDecider, DiscussionThread, ThreadCommand, ThreadEvent>(new ThreadId("waste").Stream)
-            .Knowing(Eq.Stream, EqGroup).Knowing(meeting.Stream, MeetingDecider.GetFact(meeting.State)!)
-            .When(new ThreadCommand.Open(Eq, null, "Solid waste", Readers.GroupOnly), Chair).After
+            .Knowing(Eq.Stream, EqGroup).Knowing(Sb54.Stream, new Bills.BillFact("SB 54", "Solid waste"))
+            .Knowing(meeting.Stream, MeetingDecider.GetFact(meeting.State)!)
+            .When(new ThreadCommand.Open(Eq, Sb54, "Solid waste", Readers.GroupOnly), Chair).After
             .When(new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Who pays?", []) { During = MeetingId.Of(meeting.Stream) }, by)
             .Decision;
 }

@@ -111,6 +111,7 @@ public sealed class SimulatedHub(Func<StreamId, Fact?> outside)
             return null;
         streams[to] = aggregate;
         var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(aggregate.Fact));
+        needs = needs.AddRange(command.NeedsNext([.. needs.Select(stream => new KnownFact(stream, 1, FactOf(stream)))]));
         var facts = needs.Select(stream => new KnownFact(stream, 1, FactOf(stream))).Concat(found is null ? [] : [new(to, 0, found)]);
         var context = new DecisionContext(by, Now, [.. facts]) { To = to };
         var (events, refusal) = aggregate.Decide(command, context);

@@ -51,6 +51,8 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
         var needs = command is ICommand asking ? asking.NeedsAt(Stream) : [];
         if (command is ICommand asked && (asked.NeedsParents || asked.NamesSender))
             needs = needs.AddRange(asked.NeedsBeside(TDecider.GetFact(State)));
+        if (command is ICommand first)
+            needs = needs.AddRange(first.NeedsNext([.. Facts.Where(known => needs.Contains(known.Stream))]));
         var facts = Facts.Where(known => needs.Contains(known.Stream) || known.Fact is CouncilColleagues || known.Stream == Stream);
         return new(this, TDecider.Decide(State, command, new DecisionContext(actor, Now ?? By.Start.AddSeconds(Log.Length), [.. facts]) { To = Stream }), actor);
     }

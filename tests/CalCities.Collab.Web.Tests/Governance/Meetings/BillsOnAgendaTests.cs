@@ -31,10 +31,12 @@ public sealed class BillsOnAgendaTests(MailingHost hub) : IAsyncLifetime
             await hub.Host.Do(Bill(place), new BillCommand.Observe(bill));
             await Recommend(place, Position.Support);
             var item = new ItemText(ItemKind.Action, $"Item {place}", Bill(place), null, []) { PublishesAdvice = place == 1 };
-            await hub.Do(staff, Meeting, new MeetingCommand.AddItem(item));
             var open = new ThreadCommand.Open(group.Id, Bill(place), item.Title, Readers.GroupOnly) { IsForAgenda = true };
             await hub.Do(staff, Thread(place), open);
+            await hub.Do(staff, Meeting, new MeetingCommand.AddItem(item));
         }
+
+        await hub.CaughtUp();
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;

@@ -19,4 +19,14 @@ public sealed class PutOnAgendaWordsTests
 
         Assert.Equal(said, PutOnAgendaWords.Of(plan, added, bills[..there]));
     }
+
+    [Fact]
+    public void Undo_names_what_it_kept()
+    {
+        Assert.Equal("Undone.", PutOnAgendaWords.Undone([], []));
+        Assert.Equal(
+            "Undone, except for what others have worked on. Still on the agenda, because it was posted, changed or given files: AB 1. "
+            + "Still open, because it is in use: the discussion of AB 2.",
+            PutOnAgendaWords.Undone([new("202520260AB1")], [new("202520260AB2")]));
+    }
 }

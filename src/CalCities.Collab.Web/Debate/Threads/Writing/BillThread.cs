@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
@@ -10,8 +7,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>Where a post about a bill goes: a group's open thread on it, or (no <see cref="Thread"/>) one that the post opens.</summary>
 public sealed record BillThread(BillId? Bill, GroupId Group, string GroupName, string Title, Readers Readers, ThreadId? Thread)
 {
-    /// <summary>Names the agenda item that the post is about, where that has no bill.</summary>
-    public string? Item { get; init; }
+    /// <summary>The agenda item that the post is about. It opens the item's own thread, whatever others the bill has.</summary>
+    public AgendaPlace? Item { get; init; }
 
     /// <summary>Tells the writer where the post goes. The writing box names its readers.</summary>
     public string Sentence =>
@@ -43,7 +40,7 @@ public sealed record BillThread(BillId? Bill, GroupId Group, string GroupName, s
     {
         if (Thread is { } known && await grains.FactOf(known) is { } now && (now.Group, now.Bill) == (Group, Bill))
             return (known, null);
-        var listed = Bill is { } bill ? (await queries.On(bill)).Rows : [];
+        var listed = Item is null && Bill is { } bill ? (await queries.On(bill)).Rows : [];
         if (listed.FirstOrDefault(row => row.Group == Group && row.Readers == Readers && !row.IsClosed) is { } opened)
             return (opened.Thread, null);
 
@@ -53,7 +50,8 @@ public sealed record BillThread(BillId? Bill, GroupId Group, string GroupName, s
             var thread = IdOf(number);
             if (listed.Any(row => row.Thread == thread))
                 continue;
-            var outcome = await execute(thread, new(Guid.NewGuid().ToString("N")), new ThreadCommand.Open(Group, Bill, Title, Readers));
+            var open = new ThreadCommand.Open(Group, Bill, Title, Readers) { ForItem = Item };
+            var outcome = await execute(thread, new(Guid.NewGuid().ToString("N")), open);
             if (outcome is Outcome.Recorded)
                 return (thread, null);
 
@@ -66,11 +64,7 @@ public sealed record BillThread(BillId? Bill, GroupId Group, string GroupName, s
     }
 
     /// <summary>The id of the group's first, second or later thread that is opened this way: everyone arrives at the same.</summary>
-    internal ThreadId IdOf(int number)
-    {
-        var name = string.Create(CultureInfo.InvariantCulture, $"{Bill?.Value ?? Item}/{Group}/{number}");
-        return new(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..20]);
-    }
+    internal ThreadId IdOf(int number) => Item?.NewThread(Group, number) ?? DerivedThreadId.Of($"{Bill?.Value}", Group, number);
 
     private static string TitleFor(BillRow bill) =>
         PostWords.Short($"{bill.Number}: {bill.Subject}".TrimEnd('.', ' ', ':'), ThreadDecider.MaxTitleLength);

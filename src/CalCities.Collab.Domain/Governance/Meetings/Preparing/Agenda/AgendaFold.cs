@@ -19,6 +19,9 @@ internal static class AgendaFold
         MeetingEvent.ItemRemoved e => Removed(plan, e.Item),
         MeetingEvent.ItemTabled e => Removed(plan, e.Item.Item) with { Tabled = plan.Tabled.Add(new(e.Item, e.To, e.ToTitle, e.ToStarts)) },
         MeetingEvent.ItemPulled e => plan with { Pulled = plan.Pulled.Add(e.Item) },
+        MeetingEvent.DiscussionSet e => ItemDiscussions.After(plan, e),
+        MeetingEvent.BillsPut e => PutPress.After(plan, e),
+        MeetingEvent.BillsTakenBack e => PutPress.After(plan, e) with { IsChanged = plan.IsChanged && !IsAsPosted(plan, plan.Items) },
         MeetingEvent.AgendaPosted e => Posted(plan, e, recorded.Time),
         MeetingEvent.FileAttached e => FileFold.Attached(plan, e),
         MeetingEvent.FileChanged e => FileFold.Changed(plan, e),
@@ -40,10 +43,12 @@ internal static class AgendaFold
     private static MeetingPlan Moved(MeetingPlan plan, MeetingEvent.ItemMoved e)
     {
         var items = Removed(plan, e.Item).Items.Insert(e.Place - 1, plan.Find(e.Item)!);
-        var isAsPosted = plan.Postings is [.., var last] && (last.Title, last.Starts, last.Place) == (plan.Title, plan.Starts, plan.Place)
-            && Kinds.Write(last.Items) == Kinds.Write(items);
-        return plan with { Items = items, IsChanged = !isAsPosted };
+        return plan with { Items = items, IsChanged = !IsAsPosted(plan, items) };
     }
+
+    private static bool IsAsPosted(MeetingPlan plan, ImmutableArray<AgendaItem> items) =>
+        plan.Postings is [.., var last] && (last.Title, last.Starts, last.Place) == (plan.Title, plan.Starts, plan.Place)
+        && Kinds.Write(last.Items) == Kinds.Write(items);
 
     private static MeetingPlan Removed(MeetingPlan plan, int number) => With(plan, plan.Items.Where(item => item.Item != number));
 

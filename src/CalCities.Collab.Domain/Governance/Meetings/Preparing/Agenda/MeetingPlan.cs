@@ -36,6 +36,12 @@ public sealed record MeetingPlan(
 
     public Absences Absences { get; init; } = Absences.None;
 
+    /// <summary>Each item's discussion, by the item's number. It is no part of the posted agenda.</summary>
+    public ImmutableDictionary<int, Threads.ThreadId> Discussions { get; init; } = [];
+
+    /// <summary>What the latest presses of "Put on the agenda" did.</summary>
+    public ImmutableArray<PutPress> PutPresses { get; init; } = [];
+
     /// <summary>What the clerk is entering from paper, until the chair confirms it.</summary>
     public LateRecord? LateRecord { get; init; }
 

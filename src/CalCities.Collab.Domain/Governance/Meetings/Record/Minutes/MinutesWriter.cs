@@ -46,7 +46,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         Excused e => Line($"{e.Name} was excused by {e.By.DisplayName}"),
         ExcuseUndone e => Line($"The excuse for {e.Name} was withdrawn by {e.By.DisplayName}"),
         RegretsSent or RegretsTakenBack or InvitationAccepted or AcceptanceTakenBack or AnswersRequested or ReminderSent => [],
-        StancesRequested => [],
+        StancesRequested or DiscussionSet or BillsPut or BillsTakenBack => [],
         Recused e => Line(Recusal(e)),
         RecusalTakenBack e => Line(NoRecusal(e)),
 

@@ -9,7 +9,7 @@ public static class PutOnAgendaWords
     public static string Of(MeetingPlan plan, int added, IReadOnlyList<BillId> thereAlready)
     {
         var agenda = $"the agenda of {plan.GroupName}, {California.Date(plan.Starts)}";
-        var were = $"{string.Join(", ", thereAlready.Select(bill => bill.Number))} {(thereAlready.Count == 1 ? "was" : "were")} already";
+        var were = $"{Numbers(thereAlready)} {(thereAlready.Count == 1 ? "was" : "were")} already";
         var outcome = (added, thereAlready.Count) switch
         {
             (0, _) => $"No bill was added. {were} on {agenda}.",
@@ -23,4 +23,19 @@ public static class PutOnAgendaWords
             _ => outcome,
         };
     }
+
+    /// <summary>Names the bills whose items stay, and the others whose discussions do.</summary>
+    public static string Undone(IReadOnlyList<BillId> keptItems, IReadOnlyList<BillId> keptDiscussions)
+    {
+        if (keptItems.Count + keptDiscussions.Count == 0)
+            return "Undone.";
+        var sentence = "Undone, except for what others have worked on.";
+        if (keptItems.Count > 0)
+            sentence += $" Still on the agenda, because it was posted, changed or given files: {Numbers(keptItems)}.";
+        if (keptDiscussions.Count > 0)
+            sentence += $" Still open, because it is in use: the discussion of {Numbers(keptDiscussions)}.";
+        return sentence;
+    }
+
+    private static string Numbers(IEnumerable<BillId> bills) => string.Join(", ", bills.Select(bill => bill.Number));
 }

@@ -73,9 +73,13 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     public AgendaDebate? Of(DebatedMotion motion) =>
         All.FirstOrDefault(debate => debate.Thread == motion.Thread && debate.Proposal == motion.Proposal);
 
-    /// <summary>Where the group's own discussion of an item stood.</summary>
-    public string? StancesOn(AgendaItem item) =>
-        item.Text.Motions().Select(Of).Concat(WaitingOn(item)).Select(debate => debate?.Stances).FirstOrDefault(words => words is not null);
+    /// <summary>Where an item's discussion stood, if it has sent a motion. Null while someone is recused, since it may count her.</summary>
+    public string? StancesOn(MeetingPlan plan, Session session, AgendaItem item)
+    {
+        if (session.Roll.Recusals.Values.Any(items => items.ContainsKey(item.Item)))
+            return null;
+        return All.FirstOrDefault(debate => debate.Thread == plan.DiscussionOf(item.Item))?.Stances;
+    }
 
     /// <summary>Without what only a thread's readers may know; null is the public.</summary>
     public AgendaDebates For(Profile? profile) =>

@@ -15,8 +15,7 @@ internal sealed class StanceEmails(LiveTopics topics, IGrainFactory grains, Answ
     /// <summary>Whether a discussion that the meeting asked about still waits for this member's stance.</summary>
     public static bool Awaits(MeetingPlan plan, ThreadView thread, Viewer viewer) =>
         thread is { Head: { } head, Closing: null } && head.Group == plan.Group && thread.StanceOf(viewer.Member) == Stance.None
-        && ThreadRights.MayTakeStance(viewer.Profile, head.Group)
-        && (head.Bill is null || plan.Items.Any(item => item.Text.Bill == head.Bill));
+        && ThreadRights.MayTakeStance(viewer.Profile, head.Group) && plan.HasDiscussion(thread.Id);
 
     /// <summary>Null if nothing waits for her.</summary>
     public async Task<NoticeEmail?> Write(NoticeEmail email, MailReader reader, MeetingView meeting)

@@ -19,7 +19,6 @@ public sealed partial class ReadyDesk
 
     [Parameter, EditorRequired] public required string Id { get; set; }
 
-    [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
 
@@ -27,8 +26,7 @@ public sealed partial class ReadyDesk
 
     protected override async Task Follow()
     {
-        var (id, queries) = (new MeetingId(Id), Threads);
-        var watch = await Watch(id);
+        var watch = await Watch(new MeetingId(Id));
         if (watch is not { View.Plan: { Group: var slug } plan, Viewer: { } viewer } || !MeetingRights.MayManage(viewer.Profile, slug)
             || (await Watch(slug)).View is not { } group)
         {
@@ -39,11 +37,10 @@ public sealed partial class ReadyDesk
         if (!ReferenceEquals(counted.Group, group))
             counted = (group, await Expected.Read(group, Groups));
         divisions ??= await CityDivisions.Read(Cities, Groups, Gone);
-        var open = await WatchIndex(ThreadQueries.TopicOf(slug), "open", cancel => queries.OpenIn(slug, cancel), ThreadList.For);
         List<DebatedItem> items = [];
         foreach (var item in plan.Items)
         {
-            if (ItemThreads.Find(open.Result ?? new([]), id, slug, item) is { } row && (await Watch(row.Thread)).View is { } thread)
+            if (plan.DiscussionOf(item.Item) is { } recorded && (await Watch(recorded)).View is { } thread)
                 items.Add(new(item, thread, SharedConditions.Of(thread, group)));
         }
 
