@@ -77,6 +77,9 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Who was voted on for an office without being elected, and hasn't won a vote for it since.</summary>
     public ImmutableArray<Candidacy> Defeats { get; init; } = [];
 
+    /// <summary>Its meetings that are under way.</summary>
+    public ImmutableArray<Meetings.MeetingId> Sitting { get; init; } = [];
+
     /// <summary>The alternates of each city that has no voting delegate. Any one of them can cast its vote in a meeting.</summary>
     public ILookup<Appointer, MemberId> AlternatesWithoutDelegate()
     {
@@ -85,8 +88,6 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
         return ofCities.Where(seat => seat.Value.Role is Role.Alternate or Role.SeatedAlternate && !withDelegate.Contains(seat.Value.By))
             .ToLookup(seat => seat.Value.By!.Value, seat => new MemberId(seat.Key));
     }
-    /// <summary>Its meetings that are under way.</summary>
-    public ImmutableArray<Meetings.MeetingId> Sitting { get; init; } = [];
 
     /// <summary>Eligible officials can take a seat, and read its members-only threads, without asking anyone.</summary>
     public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && !HasEnded;
