@@ -44,8 +44,11 @@ public sealed partial record ThreadView
     {
         var latest = stated.FindLast(IsSide) ?? stated.LastOrDefault();
         var held = latest is null ? null : latest with { First = (stated.Find(IsSide) ?? latest).Stance };
+        var becomesOpponent = held?.Stance == Stance.Against && StanceOf(member) != Stance.Against;
         return this with
         {
+            // What she needed before says nothing of what would win her over as an opponent.
+            Polls = becomesOpponent ? StrawPoll.WithoutConditionsOf(Polls, member) : Polls,
             Statements = Statements.SetItem(member, stated),
             Stances = held is null ? Stances.Remove(member.Value) : Stances.SetItem(member.Value, held),
         };

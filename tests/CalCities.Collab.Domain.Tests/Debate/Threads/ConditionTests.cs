@@ -34,6 +34,32 @@ public sealed class ConditionTests
             Count(Named.After(Chair, new SetStance(Stance.None))).Sentence);
     }
 
+    [Theory]
+    [InlineData("stance")]
+    [InlineData("post")]
+    [InlineData("edit")]
+    [InlineData("withdrawal")]
+    public void A_member_who_changes_to_Oppose_counts_only_once_she_needs_a_condition_as_an_opponent(string way)
+    {
+        var before = Named.After(Author, new SetStance(Stance.Against)).After(Author, Says("unsure", Stance.IfAmended))
+            .After(Author, new AnswerPoll(1, [0]));
+        var opposed = before.After(Author, way switch
+        {
+            "stance" => new SetStance(Stance.Against),
+            "post" => Says("against", Stance.Against),
+            "edit" => new Edit(new("unsure"), "No.", []) { Stance = Stance.Against },
+            _ => new Withdraw(new("unsure")),
+        });
+        var joined = opposed.After(Author, new AnswerPoll(1, [0]));
+
+        Assert.Equal([3, 2, 3], new[] { before, opposed, joined }.Select(thread => Count(thread).WouldSupport));
+        Assert.Equal([1, 1], Count(opposed).All.Select(condition => condition.NeededBy.Length));
+        Assert.Equal(3, Count(joined.After(Author, Says("again", Stance.Against))).WouldSupport);
+        Assert.Equal([1, 1, 1], Count(opposed.After(Author, new NameCondition("Fund it"))).All.Select(one => one.NeededBy.Length));
+
+        static Post Says(string id, Stance stance) => new(new(id), null, null, stance, "Words.", []);
+    }
+
     [Fact]
     public void The_count_agrees_with_one_by_brute_force() =>
         Gen.Select(Gen.Int[1, Poll.MaxChoices], Gen.Select(Gen.Int[0, 3], Gen.Int[0, 7].Array[0, 3]).Array[1, 14]).SampleRounds(

@@ -37,6 +37,14 @@ public sealed record StrawPoll(Poll Poll, MemberId Asker, Byline By, ImmutableSo
 
     public ImmutableArray<int> PicksOf(MemberId member) => Answers.GetValueOrDefault(member.Value)?.Picks ?? [];
 
+    /// <summary>The same array if this member needs no condition.</summary>
+    internal static ImmutableArray<StrawPoll> WithoutConditionsOf(ImmutableArray<StrawPoll> polls, MemberId member)
+    {
+        if (ConditionsIn(polls) is not { } poll || !poll.Answers.TryGetValue(member.Value, out var answer))
+            return polls;
+        return polls.SetItem(poll.Poll.Number - 1, poll.WithAnswer(member, answer with { Picks = [] }));
+    }
+
     internal static ImmutableArray<StrawPoll> Fold(ImmutableArray<StrawPoll> polls, Recorded<ThreadEvent> recorded)
     {
         var actor = ThreadDecider.AuthorOf(recorded);
