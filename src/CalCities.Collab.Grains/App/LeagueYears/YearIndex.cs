@@ -12,12 +12,14 @@ internal sealed class YearIndex : IIndex
     private const long Never = long.MaxValue;
 
     public string Name => YearQueries.Index;
-    public int Version => 1;
+    public int Version => 2;
     public IReadOnlyList<string> Tables => ["year_homes", "year_seats", "year_posts", "year_thread_groups", "year_streams"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
         var (key, position, at) = (recorded.Stream.Key, recorded.Position, recorded.Time.ToUnixTimeMilliseconds());
+        if (recorded.Event is ThreadEvent)
+            AddStream(California.Day(recorded.Time));
         switch (recorded.Event)
         {
             case MemberEvent.Joined e:
@@ -50,7 +52,6 @@ internal sealed class YearIndex : IIndex
                 break;
             case ThreadEvent.Posted e:
                 AddPost(e.Post);
-                AddStream(California.Day(recorded.Time));
                 break;
             case ThreadEvent.Withdrawn e:
                 Mark(e.Post, "removed = 1");

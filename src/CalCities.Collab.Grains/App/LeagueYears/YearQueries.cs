@@ -73,7 +73,7 @@ public sealed class YearQueries(IHubDatabase database)
         return ids.Select(id => new MeetingId(id)).ToImmutableArray();
     }, cancel);
 
-    /// <summary>Threads with a post, positions with a decision, and elections that ended. Those of caucuses are among them.</summary>
+    /// <summary>Threads in which anything happened, positions with a decision, and elections that ended. Caucuses are among them.</summary>
     public Task<ImmutableArray<StreamId>> Streams(int year, CancellationToken cancel = default) => database.Read(async db =>
     {
         const string Select = "select stream from year_streams where year = @year order by stream";

@@ -9,8 +9,17 @@ namespace CalCities.Collab.Records;
 /// A year of a discussion as all of its readers see it. The clerk's view also has removed posts, and the summary and motions that may
 /// repeat them, so nothing is taken from it without asking.
 /// </summary>
-internal sealed class ArchivedDiscussion(ThreadView view, int year, FileStore files)
+/// <param name="then">See <see cref="ThreadAtYearEnd"/>.</param>
+internal sealed class ArchivedDiscussion(ThreadView view, ThreadView then, int year, FileStore files)
 {
+    private readonly ArchivedOverview overview = new(view, then, year);
+
+    /// <summary>The names of the attachments that the file store no longer has.</summary>
+    public HashSet<string> MissingFiles { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Nobody said anything in it that can be shown.</summary>
+    public bool IsEmpty => Posts.IsEmpty && !overview.Contents().Any();
+
     public ImmutableArray<PostView> Posts { get; } =
         [.. view.Posts.Where(post => post is { State: PostState.Standing, Text: not null } && California.Day(post.At).Year == year)];
 
@@ -24,8 +33,10 @@ internal sealed class ArchivedDiscussion(ThreadView view, int year, FileStore fi
         List<PaperPart> parts =
         [
             PaperPart.Plain($"{head.GroupName}{(head.BillNumber is { } bill ? $", on {bill}" : "")}. For {readers}."),
-            PaperPart.Plain(Invariant($"Opened by {head.By.DisplayName} on {California.Date(head.At)}. These are its posts of {year}.")),
-            .. Overview(),
+            PaperPart.Plain($"Opened by {head.By.DisplayName} on {California.Date(head.At)}."),
+            PaperPart.Plain(Invariant($"These are its posts of {year}. Stances and answers are the last that members gave by then.")),
+            .. overview.History(),
+            .. overview.Contents(),
         ];
         foreach (var post in Posts)
             parts.AddRange(PartsOf(post, post.Passage is { } passage ? await ThreadRecord.WordsOf(passage, files) : null));
@@ -38,24 +49,6 @@ internal sealed class ArchivedDiscussion(ThreadView view, int year, FileStore fi
         let title = RecordZip.NameOf(Path.GetFileNameWithoutExtension(file.Name))
         select (post, file, Invariant($"{post.Number} {title} {file.Hash[..8]}{FileNames.ExtensionsOf(file.Format)[0]}"));
 
-    private bool IsOfYear(DateTimeOffset time) => California.Day(time).Year == year;
-
-    private IEnumerable<PaperPart> Overview()
-    {
-        if (view.Closing is { Outcome.Length: > 0 } closing && IsOfYear(closing.At))
-            yield return PaperPart.Labeled("Outcome", closing.Outcome);
-        if (view.Summary is { IsWithheld: false, Text.Length: > 0 } summary && IsOfYear(summary.At))
-            yield return PaperPart.Labeled($"Summary by {summary.By.DisplayName}", summary.Text);
-        foreach (var proposal in view.Proposals.Where(one => view.IsShown(one) && one.Wordings.Any(wording => IsOfYear(wording.At))))
-            yield return PaperPart.Labeled($"Motion proposed by {proposal.By.DisplayName}", proposal.Words.InWords());
-        var asked = view.Questions.Where(question => IsOfYear(question.At)).Select(question => question.Question).ToHashSet();
-        foreach (var poll in view.Polls.Where(one => !one.IsRemoved && asked.Contains(GroupQuestion.Poll(one.Poll.Number))))
-        {
-            var answers = poll.OpenChoices.Select(choice => Invariant($"{poll.Poll.Choices[choice]} ({poll.Poll.Counts[choice]})"));
-            yield return PaperPart.Labeled("Straw poll", $"{poll.Poll.Words} {string.Join("; ", answers)}");
-        }
-    }
-
     private IEnumerable<PaperPart> PartsOf(PostView post, string? passage)
     {
         yield return new PaperPart.Heading(1, Invariant($"{post.Number}. {post.By.DisplayName}"));
@@ -65,6 +58,11 @@ internal sealed class ArchivedDiscussion(ThreadView view, int year, FileStore fi
             post.Stance == Stance.None ? null : StanceWords.Name(post.Stance),
             post.InReplyTo is { } parent ? Invariant($"Reply to post {view.Find(parent)?.Number}") : null,
             post.Revisions.Length > 1 ? $"Edited on {California.Date(post.Text!.At)}" : null,
+            view.Pins.Contains(post.Id) ? "Pinned" : null,
+            post.IsAnnounced ? "Announced to the group" : null,
+            post.IsByEmail ? "By email" : null,
+            post.IsDuringMeeting ? "During a meeting" : null,
+            view.AnswerTo(post) is { } answer ? Invariant($"Answered in post {answer.Number}") : null,
             post.Agreements.IsEmpty ? null : Invariant($"{post.Agreements.Length} agreed"),
         ];
         yield return PaperPart.Plain(string.Join(" · ", facts.OfType<string>()));
@@ -75,6 +73,14 @@ internal sealed class ArchivedDiscussion(ThreadView view, int year, FileStore fi
         foreach (var part in PostPaper.Parts(post.Text!.Body))
             yield return part;
         foreach (var (_, file, name) in FilesOf(post))
-            yield return new PaperPart.Paragraph([new("Attached: ", PaperLook.Bold), YearPapers.Link(file.Name, name)]);
+        {
+            var link = MissingFiles.Contains(name) ? new($"{file.Name} (the hub no longer has it)") : YearPapers.Link(file.Name, name);
+            yield return new PaperPart.Paragraph([new("Attached: ", PaperLook.Bold), link]);
+        }
+
+        if (post.Attachments.Count(post.IsRemoved) is > 0 and var removed)
+            yield return PaperPart.Plain($"Left out: {Plural.Of(removed, "file that was removed", "files that were removed")}.");
+        if (!post.Agreements.IsEmpty)
+            yield return PaperPart.Labeled("Agreed", string.Join("; ", post.Agreements.Select(one => one.By.DisplayName)));
     }
 }

@@ -136,14 +136,20 @@ internal sealed class YearArchive(
             var view = (await topics.Read(new ThreadId(stream.Key), reader, Cancel)).View;
             if (view?.Head is not { } head || await caucuses.Includes(stream, records, long.MaxValue, Cancel))
                 continue;
-            var discussion = new ArchivedDiscussion(view, Year, files);
-            if (discussion.Posts.IsEmpty)
+            // What is newer than the view has no text in it.
+            var events = await records.Events(stream, long.MaxValue, Cancel).TakeWhile(kept => kept.Recorded.Version <= view.Version)
+                .Select(kept => kept.Recorded.With((ThreadEvent)kept.Recorded.Event)).ToListAsync(Cancel);
+            var then = ThreadAtYearEnd.For(reader, Year, stream, events) ?? ThreadView.Blank(stream);
+            var discussion = new ArchivedDiscussion(view, then, Year, files);
+            if (discussion.IsEmpty)
                 continue;
             var folder = $"discussions/{FileNameOf(head.Title, stream)}";
             foreach (var (post, file, name) in discussion.Files)
             {
                 if (await files.ReadAttachment(view.Id, post.Author, file, Cancel) is { } content)
                     await zip.Add($"{folder}/{name}", content);
+                else
+                    discussion.MissingFiles.Add(name);
             }
 
             var link = await AddPage($"{folder}/discussion.html", await discussion.ToPaper());
