@@ -38,7 +38,7 @@ public static class RecordEndpoints
             if (RecordRights.ValidateCity(profile, OwnOf(profile, names), city) is { } refusal)
                 return Refused(refusal, StatusCodes.Status403Forbidden);
             return await DownloadRecord(http, slots, form, profile, $"record-{city}", $"record of {city}",
-                () => Announce(http, profile, city, names));
+                () => Announce(http, profile, city, names, asksForCaucuses: form["caucuses"] == "true"));
         });
         app.MapPost("/admin/year/download", (HttpContext http, IFormCollection form, YearReader years) =>
             DownloadYear(http, slots, form, years));
@@ -48,11 +48,11 @@ public static class RecordEndpoints
     internal static CityId? OwnOf(Profile profile, CityNames names) => profile.Home is { } home ? names.Find(home.Value) : null;
 
     /// <summary>Tells a city's officials of the download. Null if that can't be recorded now, and then nothing is handed out.</summary>
-    private static async Task<RecordOf?> Announce(HttpContext http, Profile clerk, CityId city, CityNames names)
+    private static async Task<RecordOf?> Announce(HttpContext http, Profile clerk, CityId city, CityNames names, bool asksForCaucuses)
     {
         var (services, cancel) = (http.RequestServices, http.RequestAborted);
         var records = services.GetRequiredService<RecordQueries>();
-        var (people, withCaucuses) = (await records.PeopleOf(city, cancel), RecordRights.MayReadCaucuses(clerk));
+        var (people, withCaucuses) = (await records.PeopleOf(city, cancel), asksForCaucuses && RecordRights.MayReadCaucuses(clerk));
         var told = people.Union(await records.WhoActedFor(city, cancel)).Remove(http.User.Caller().Member);
         var note = new CityRecordCommand.NoteDownload(clerk.DisplayName, names.NamesOf(city).FirstOrDefault() ?? city.Value, withCaucuses,
             [.. told.OrderBy(member => member.Value, StringComparer.Ordinal)]);

@@ -88,14 +88,15 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains("This note is the same for every city.", citys, StringComparison.Ordinal);
         Assert.All([caucus.Value, Secret], word => Assert.DoesNotContain(word, citys, StringComparison.OrdinalIgnoreCase));
         Assert.Contains("0 thread", await Download(clerk, Page, ("subject", Secret)), StringComparison.Ordinal);
-        foreach (var whole in new[] { await Download(her, "/me/record"), await Download(new("clerk"), Page) })
+        Assert.DoesNotContain(Secret, await Download(new("clerk"), Page), StringComparison.OrdinalIgnoreCase);
+        foreach (var whole in new[] { await Download(her, "/me/record"), await Download(new("clerk"), Page, ("caucuses", "true")) })
             Assert.All([$"{Thread.Stream}", $"{Held.Stream}", Secret], word => Assert.Contains(word, whole, StringComparison.Ordinal));
 
         await hub.CaughtUp();
         using var browser = await hub.BrowserAs(her);
         using var inbox = new HtmlParser().ParseDocument(await Get(browser, "/inbox"));
         var told = inbox.QuerySelectorAll("a[href='/me/record'] b").Select(notice => notice.TextContent.Trim()).ToList();
-        Assert.Equal(3, told.Count);
+        Assert.Equal(4, told.Count);
         Assert.EndsWith("The record of Amador City’s officials, which covers you, was downloaded by City Clerk, Amador City.", told[^1],
             StringComparison.Ordinal);
     }
