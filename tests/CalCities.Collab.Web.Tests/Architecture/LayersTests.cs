@@ -37,7 +37,7 @@ public sealed class LayersTests
     [
         "BillMoveIndex", "BillOutlook", "CityAction", "CityActionIndex", "CityActionList", "CityEffort", "CityRequest", "CountRow",
         "LetterWay", "PublicBill", "PublicBillIndex", "RecentResults", "RecordedVote", "Venue", "VoteCount", "VotingRecord",
-        "YearQueries",
+        "YearQueries", "BillRoute", "ReferralText",
     ];
 
     /// <summary>They record nothing, and all slices must count, cite, search and check sessions alike.</summary>

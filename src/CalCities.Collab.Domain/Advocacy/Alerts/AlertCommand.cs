@@ -17,6 +17,7 @@ public abstract record AlertCommand : ICommand
         Call c => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream, .. StreamOf(c.Hearing)],
         Review c => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream, .. StreamOf(c.Hearing)],
         SetDeadline c => StreamOf(c.Hearing),
+        Answer or ReportCall => [new BillId(to.Key).Stream],
         NoteVote => [LegislatureId.California.Stream],
         _ => [],
     };
@@ -66,6 +67,10 @@ public abstract record AlertCommand : ICommand
         /// <inheritdoc cref="Call.Hearing"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public HearingId? Hearing { get; init; }
+
+        /// <summary>The deadline that its writer saw, in words. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
     }
 
     /// <summary>"I called", with what they heard. The latest report on a legislator counts.</summary>

@@ -2,7 +2,9 @@ using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Alerts;
 
@@ -37,13 +39,13 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
                 return AlertEndRules.Review(state, c, context);
 
             case (AlertCommand.ReportCall c, var caller):
-                return CallRules.Report(state, c, caller);
+                return CallRules.Report(state, c, caller, context);
             case (AlertCommand.TakeBackCall c, var caller):
                 return CallRules.TakeBack(state, c, caller);
             case (AlertCommand.Answer c, var asked):
-                return Answer(state, c.Alert, c.Done, asked);
+                return Answer(state, c.Alert, c.Done, asked, context);
             case (AlertCommand.TakeBackAnswer c, var asked):
-                return Answer(state, c.Alert, done: null, asked);
+                return Answer(state, c.Alert, done: null, asked, context);
 
             case (_, var actor) when actor is not Actor.Person || AlertRights.Call.Validate(Relations.Of(actor)) is not null:
                 return AlertRefusals.OnlyStaff;
@@ -103,7 +105,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     }
 
     /// <summary>A null answer takes theirs back.</summary>
-    private static Decision<AlertEvent> Answer(AlertView state, int id, AlertAnswer? done, Actor actor)
+    private static Decision<AlertEvent> Answer(AlertView state, int id, AlertAnswer? done, Actor actor, DecisionContext context)
     {
         if (actor is not Actor.Person by || state.Find(id) is not { } alert
             || !AlertRights.Answer.Allows(AlertRights.To(by.Profile, by.Member, [alert])))
@@ -118,7 +120,17 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             return AlertRefusals.NotOpen;
         if (alert.AnswerOf(by.Member) == answer)
             return Decision<AlertEvent>.Accept();
-        return new AlertEvent.Answered(id, answer, byline) { Home = by.Profile.HomeId };
+
+        // A city's position stays its secret until it acts for it.
+        var own = answer == AlertAnswer.Cannot ? null : OwnPositionOn(alert, context);
+        return new AlertEvent.Answered(id, answer, byline) { Home = by.Profile.HomeId, Own = own };
+    }
+
+    /// <summary>The position of the actor's city, if it is not the one that the alert speaks for.</summary>
+    internal static MotionWords? OwnPositionOn(Alert alert, DecisionContext context)
+    {
+        var prints = context.GetFact<BillFact>(alert.Request.Bill.Stream)?.Prints ?? [];
+        return context.GetFact<OwnPositionFact>(context.To)?.Own.IfDifferent(alert.Words, prints);
     }
 
     private static bool IsName(string? text) => text is not null && PlainText.Fits(text, CallRules.MaxNameLength);
@@ -134,6 +146,8 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             return Decision<AlertEvent>.Accept();
         if (AlertEndRules.ValidateDue(c.Due, c.Hearing, context) is { } refusal)
             return refusal;
+        if (Edits.WouldOverwrite(c.Replaces, California.DateAndTime(alert.Due), California.DateAndTime(c.Due)))
+            return Edits.SavedMeanwhile;
         return new AlertEvent.DeadlineSet(c.Alert, c.Due, Byline.Of(by.Profile, GroupId.Board));
     }
 

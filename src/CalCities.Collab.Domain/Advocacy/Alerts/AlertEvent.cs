@@ -74,6 +74,10 @@ public abstract record AlertEvent
         /// <summary>The id of their city, where its name doesn't tell it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CityId? Home { get; init; }
+
+        /// <summary>The position that they spoke for, where their city had recorded another than the alert's.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MotionWords? Own { get; init; }
     }
 
     /// <param name="IsUnanswered">That call was the member's only answer to the alert.</param>
@@ -87,6 +91,10 @@ public abstract record AlertEvent
     [Kind("alerts.answered.v1")]
     public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent, ISigned
     {
+        /// <inheritdoc cref="CallReported.Own"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MotionWords? Own { get; init; }
+
         /// <inheritdoc cref="CallReported.Home"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CityId? Home { get; init; }

@@ -39,11 +39,15 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
             alert.With(new CallReport(recorded.Actor.Member!.Value, e.Legislator, e.Heard, e.Note, e.By, recorded.Time)
             {
                 City = Profile.HomeOf(e.Home, e.By.City),
+                Own = e.Own,
             })),
         AlertEvent.CallTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value, e)),
         AlertEvent.Voted e => view.With(e.Alert, alert => alert with { Result = e.Result }),
         AlertEvent.Answered e => view.With(e.Alert, alert =>
-            alert.With(recorded.Actor.Member!.Value, new AlertResponse(e.Done, Profile.HomeOf(e.Home, e.By.City), recorded.Time))),
+            alert.With(recorded.Actor.Member!.Value, new AlertResponse(e.Done, Profile.HomeOf(e.Home, e.By.City), recorded.Time)
+            {
+                Own = e.Own,
+            })),
         AlertEvent.AnswerTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value)),
         AlertEvent.Ended e => view.With(e.Alert, alert => alert with { End = e.Why, EndedAt = e.Hearing }),
         AlertEvent.Reopened e => view.With(e.Alert, alert => alert with { End = null, EndedAt = null }),
@@ -103,12 +107,15 @@ public sealed record Alert(
 
     public bool Asks(MemberId member) => Members.Any(asked => asked.Member == member);
 
-    public AlertAnswer? AnswerOf(MemberId member) => Answers.GetValueOrDefault(member.Value)?.Done;
+    public AlertAnswer? AnswerOf(MemberId member) => ResponseOf(member)?.Done;
+
+    public AlertResponse? ResponseOf(MemberId member) => Answers.GetValueOrDefault(member.Value);
 
     /// <summary>How each division answers, by its name: how many were asked, and how many did what.</summary>
     public IEnumerable<DivisionAnswers> ByDivision =>
-        Members.GroupBy(asked => asked.Division, asked => AnswerOf(asked.Member), StringComparer.Ordinal).OrderBy(answers => answers.Key, StringComparer.Ordinal)
-            .Select(answers => new DivisionAnswers(answers.Key, answers.Count(), answers.OfType<AlertAnswer>().CountBy(done => done).ToImmutableDictionary()));
+        Members.GroupBy(asked => asked.Division, asked => ResponseOf(asked.Member), StringComparer.Ordinal)
+            .OrderBy(responses => responses.Key, StringComparer.Ordinal)
+            .Select(responses => DivisionAnswers.Of(responses.Key, [.. responses]));
 
     /// <summary>As one of those who are asked may see it: themselves alone.</summary>
     internal Alert For(MemberId member) => this with
@@ -122,7 +129,7 @@ public sealed record Alert(
     internal Alert With(CallReport report) => this with
     {
         Reports = Reports.RemoveAll(other => (other.Member, other.Legislator) == (report.Member, report.Legislator)).Add(report),
-        Answers = Answers.SetItem(report.Member.Value, new(AlertAnswer.Called, report.City, report.At)),
+        Answers = Answers.SetItem(report.Member.Value, new(AlertAnswer.Called, report.City, report.At) { Own = report.Own }),
     };
 
     internal Alert With(MemberId member, AlertResponse response) => this with { Answers = Answers.SetItem(member.Value, response) };
@@ -143,12 +150,27 @@ public sealed record Alert(
 }
 
 /// <summary>What a member said that they did. City is theirs at that time, and null for the league's own people.</summary>
-public sealed record AlertResponse(AlertAnswer Done, CityId? City, DateTimeOffset At);
+public sealed record AlertResponse(AlertAnswer Done, CityId? City, DateTimeOffset At)
+{
+    /// <inheritdoc cref="AlertEvent.CallReported.Own"/>
+    public MotionWords? Own { get; init; }
+}
 
 /// <summary>A division's answers to an alert.</summary>
 public sealed record DivisionAnswers(string Division, int Asked, ImmutableDictionary<AlertAnswer, int> Done)
 {
-    public int Answered => Done.Values.Sum();
+    /// <summary>How many acted for their city's own position. They are not in <see cref="Done"/>.</summary>
+    public int ForOwnPosition { get; init; }
+
+    public int Answered => Done.Values.Sum() + ForOwnPosition;
+
+    /// <param name="responses">One for each who was asked, and null for those who haven't answered.</param>
+    internal static DivisionAnswers Of(string division, List<AlertResponse?> responses)
+    {
+        var isOwn = responses.OfType<AlertResponse>().ToLookup(response => response.Own is not null);
+        var done = isOwn[false].CountBy(response => response.Done).ToImmutableDictionary();
+        return new(division, responses.Count, done) { ForOwnPosition = isOwn[true].Count() };
+    }
 }
 
 /// <summary>Staff see who answered what; whoever is asked sees the alerts that ask them, and their own answers.</summary>

@@ -54,7 +54,7 @@ public static class CallRules
         };
     }
 
-    internal static Decision<AlertEvent> Report(AlertView state, AlertCommand.ReportCall c, Actor actor)
+    internal static Decision<AlertEvent> Report(AlertView state, AlertCommand.ReportCall c, Actor actor, DecisionContext context)
     {
         if (actor is not Actor.Person by || state.Find(c.Alert) is not { } alert
             || !alert.TargetsOf(by.Member).Any(target => target.Legislator == c.Legislator))
@@ -64,11 +64,14 @@ public static class CallRules
         var note = PlainText.Line(c.Note);
         if (note.Length > MaxNoteLength || !Enum.IsDefined(c.Heard))
             return AlertRefusals.BadReport;
-        if (alert.ReportOf(by.Member, c.Legislator) is { } before && (before.Heard, before.Note) == (c.Heard, note))
+        var before = alert.ReportOf(by.Member, c.Legislator);
+        if (before is not null && (before.Heard, before.Note) == (c.Heard, note))
             return Unchanged;
         return new AlertEvent.CallReported(c.Alert, c.Legislator, c.Heard, note, Byline.Of(by.Profile, GroupId.Board))
         {
             Home = by.Profile.HomeId,
+            // A note that is added later doesn't change what the call asked for.
+            Own = before is null ? AlertDecider.OwnPositionOn(alert, context) : before.Own,
         };
     }
 

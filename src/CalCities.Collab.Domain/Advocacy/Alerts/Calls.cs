@@ -1,6 +1,7 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Legislators;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Alerts;
 
@@ -30,6 +31,9 @@ public sealed record CallReport(MemberId Member, LegislatorId Legislator, Heard 
 {
     /// <summary>The caller's city then; null for the league's own people.</summary>
     public CityId? City { get; init; }
+
+    /// <inheritdoc cref="AlertEvent.CallReported.Own"/>
+    public MotionWords? Own { get; init; }
 }
 
 /// <summary>The roll call that an alert was about, with the votes of the legislators who were to be called.</summary>

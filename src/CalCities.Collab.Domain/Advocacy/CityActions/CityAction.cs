@@ -53,19 +53,23 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     {
         var calls = alert.Reports.Where(report => report.Member == member && report.City is not null).ToList();
         foreach (var call in calls)
-            yield return New(CityActionKind.Call, call.City!.Value, call.At) with { Legislators = [call.Legislator] };
+            yield return New(CityActionKind.Call, call.City!.Value, call.At, call.Own) with { Legislators = [call.Legislator] };
         if (alert.Answers.GetValueOrDefault(member.Value) is not { City: { } city } answer)
             yield break;
         ImmutableArray<LegislatorId> targets = [.. alert.TargetsOf(member).Select(target => target.Legislator)];
         if (answer.Done == AlertAnswer.LetterSent)
-            yield return New(CityActionKind.Letter, city, answer.At) with { To = alert.Letter?.To };
+            yield return New(CityActionKind.Letter, city, answer.At, answer.Own) with { To = alert.Letter?.To };
         else if (answer.Done == AlertAnswer.Met)
-            yield return New(CityActionKind.Meeting, city, answer.At) with { Legislators = targets };
+            yield return New(CityActionKind.Meeting, city, answer.At, answer.Own) with { Legislators = targets };
         else if (answer.Done == AlertAnswer.Called && calls.Count == 0)
-            yield return New(CityActionKind.Call, city, answer.At) with { Legislators = targets };
+            yield return New(CityActionKind.Call, city, answer.At, answer.Own) with { Legislators = targets };
 
-        CityAction New(CityActionKind kind, CityId of, DateTimeOffset at) =>
-            new(of, alert.Request.Bill, kind, California.Day(at), alert.Words) { Body = alert.Request.Body };
+        CityAction New(CityActionKind kind, CityId of, DateTimeOffset at, MotionWords? own) =>
+            new(of, alert.Request.Bill, kind, California.Day(at), own ?? alert.Words)
+            {
+                Body = alert.Request.Body,
+                IsOwn = own is not null,
+            };
     }
 
     /// <summary>A letter counts once, though several officials told an alert of it, or one told it and marked it as sent.</summary>
@@ -91,6 +95,10 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     /// <summary>Whether it asks what the league asks now, of the bill as it is now. Where the league has no position, any does.</summary>
     public bool Holds(PositionFact? league, ImmutableArray<BillPrint> prints) =>
         (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
+
+    /// <summary>Whether it spoke for a position of the city's own that is not the league's now, on the bill as it is now.</summary>
+    public bool Disagrees(PositionFact? league, ImmutableArray<BillPrint> prints) =>
+        IsOwn && IsOnPresentSubject(prints) && !Holds(league, prints);
 
     /// <summary>Whether it is the letter that a request asks for. Each official answers any other request herself.</summary>
     public bool Answers(CityRequest request, ImmutableArray<BillPrint> prints)

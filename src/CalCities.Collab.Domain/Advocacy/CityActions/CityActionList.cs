@@ -25,23 +25,36 @@ public sealed record CityActionList(ImmutableArray<CityAction> Rows)
     public IEnumerable<CityAction> Contacts(PositionFact? league, ImmutableArray<BillPrint> prints) =>
         Rows.Where(action => action.Kind != CityActionKind.Letter && action.Holds(league, prints));
 
+    /// <summary>The cities that last acted for another position than the league's, each with that action.</summary>
+    public IReadOnlyDictionary<CityId, CityAction> Disagreeing(PositionFact? league, ImmutableArray<BillPrint> prints)
+    {
+        var forLeague = Rows.Where(action => action.Holds(league, prints)).ToLookup(action => action.City, action => action.On);
+        return Rows.Where(action => action.Disagrees(league, prints) && forLeague[action.City].All(day => day <= action.On))
+            .DistinctBy(action => action.City).ToDictionary(action => action.City);
+    }
+
     /// <summary>Whether this body has the city's letter for the position that the city holds.</summary>
     public bool HasSent(CityId city, string body, PositionFact? held, ImmutableArray<BillPrint> prints) =>
         Letters().Any(letter => letter.City == city && letter.Body == body && letter.Holds(held, prints));
 
     /// <summary>The letter after which a city is no longer asked. It may speak for the city's own position.</summary>
     public CityAction? LetterFor(CityRequest request, CityId? city, ImmutableArray<BillPrint> prints) =>
-        Rows.FirstOrDefault(one => one.City == city && one.Answers(one.IsOwn ? request with { Words = one.Words } : request, prints));
+        Rows.FirstOrDefault(one => one.City == city && Ends(one, request, prints));
 
     /// <summary>The alert as staff count it: a city's letter answers it for each of its officials who did nothing else.</summary>
     public Alert WithLetters(Alert alert, Func<MemberId, CityId?> cityOf, ImmutableArray<BillPrint> prints)
     {
-        var letters = Rows.Where(action => action.Answers(alert.Request, prints)).ToLookup(action => (CityId?)action.City);
+        var letters = Rows.Where(action => Ends(action, alert.Request, prints)).OrderBy(action => !action.Answers(alert.Request, prints))
+            .ToLookup(action => (CityId?)action.City);
         var answers =
             from asked in alert.Members
             where alert.AnswerOf(asked.Member) is null or AlertAnswer.Cannot
             from letter in letters[cityOf(asked.Member)].Take(1)
-            select KeyValuePair.Create(asked.Member.Value, new AlertResponse(AlertAnswer.LetterSent, letter.City, alert.At));
+            let own = letter.Answers(alert.Request, prints) ? null : letter.Words
+            select KeyValuePair.Create(asked.Member.Value, new AlertResponse(AlertAnswer.LetterSent, letter.City, alert.At) { Own = own });
         return alert with { Answers = alert.Answers.SetItems(answers) };
     }
+
+    private static bool Ends(CityAction letter, CityRequest request, ImmutableArray<BillPrint> prints) =>
+        letter.Answers(letter.IsOwn ? request with { Words = letter.Words } : request, prints);
 }

@@ -34,6 +34,13 @@ public abstract record CountCommand : ICommand
 
     [Kind("counts.remove-meeting")]
     public sealed record RemoveMeeting(int Number) : CountCommand;
+
+    /// <summary>Says where the bill goes from one committee.</summary>
+    /// <param name="After">That committee's code.</param>
+    /// <param name="Name">A committee of the same house, or <see cref="BillRoute.Floor"/>. Empty takes the choice back.</param>
+    /// <param name="Replaces">The choice that its writer saw.</param>
+    [Kind("counts.choose-next")]
+    public sealed record ChooseNext(string After, string Name, string Replaces) : CountCommand;
 }
 
 /// <summary>How a legislator is expected to vote on the bill, whatever the league asks.</summary>

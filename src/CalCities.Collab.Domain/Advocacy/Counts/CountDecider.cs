@@ -38,11 +38,26 @@ public sealed class CountDecider : IDecider<CountView, CountCommand, CountEvent>
             CountCommand.GiveReason c => GiveReason(state, c, known, by),
             CountCommand.NoteMeeting c => NoteMeeting(state, c, known, by, California.Day(context.Time)),
             CountCommand.RemoveMeeting c => state.Meeting(c.Number) is null ? Unchanged : new CountEvent.MeetingRemoved(c.Number),
+            CountCommand.ChooseNext c => ChooseNext(state, c, by),
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 
     public static CountView Fold(CountView state, Recorded<CountEvent> recorded) => CountView.Fold(state, recorded);
+
+    private static Decision<CountEvent> ChooseNext(CountView state, CountCommand.ChooseNext c, Byline by)
+    {
+        if (c.After is not ['C', 'X' or 'S', >= '0' and <= '9', >= '0' and <= '9'])
+            return CountRefusals.BadNext;
+        if (c.Name is not ("" or BillRoute.Floor) && !BillRoute.MayFollow(c.After, c.Name))
+            return CountRefusals.BadNext;
+        var saved = state.ChoiceAfter(c.After)?.Name ?? "";
+        if (c.Name == saved)
+            return Unchanged;
+        if (Edits.WouldOverwrite(c.Replaces, saved, c.Name))
+            return Edits.SavedMeanwhile;
+        return new CountEvent.NextChosen(c.After, c.Name, by);
+    }
 
     private static Decision<CountEvent> SetLean(CountView state, CountCommand.SetLean c, Legislature known, Byline by)
     {

@@ -22,4 +22,8 @@ public abstract record CountEvent
 
     [Kind("counts.meeting-removed.v1")]
     public sealed record MeetingRemoved(int Number) : CountEvent;
+
+    /// <inheritdoc cref="CountCommand.ChooseNext"/>
+    [Kind("counts.next-chosen.v1")]
+    public sealed record NextChosen(string After, string Name, Byline By) : CountEvent;
 }

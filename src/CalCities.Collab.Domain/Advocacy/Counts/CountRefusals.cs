@@ -11,6 +11,8 @@ public static class CountRefusals
     public static readonly Refusal BadDay = new("BadDay", "Enter the day of the meeting: today, or a day in the last two years.");
     public static readonly Refusal NoSuchMeeting = new("NoSuchMeeting", "That note was removed. Save your text as a new meeting.");
 
+    public static readonly Refusal BadNext = new("BadNext", "Choose another committee of the same house, or the floor.");
+
     public static readonly Refusal LeanChanged = new("LeanChanged",
         "This lean or its reason changed while you wrote. Read it as it is now, then save again.");
 

@@ -13,6 +13,13 @@ public sealed record CountView(ImmutableArray<LeanEntry> Leans) : IView<CountVie
     /// <summary>The highest number that a meeting has had.</summary>
     public int LastMeeting { get; init; }
 
+    /// <summary>Where staff last said that the bill goes from each committee.</summary>
+    public ImmutableArray<CountEvent.NextChosen> Choices { get; init; } = [];
+
+    /// <summary>Null if staff have made no choice, or took it back.</summary>
+    public CountEvent.NextChosen? ChoiceAfter(string committee) =>
+        Choices.FirstOrDefault(choice => choice.After == committee && choice.Name != "");
+
     /// <summary>The latest, or the latest that was entered up to the end of a day.</summary>
     public LeanEntry? Of(LegislatorId legislator, DateOnly? until = null) => Entries(legislator, until).LastOrDefault();
 
@@ -42,6 +49,7 @@ public sealed record CountView(ImmutableArray<LeanEntry> Leans) : IView<CountVie
             LastMeeting = Math.Max(view.LastMeeting, e.Number),
         },
         CountEvent.MeetingRemoved e => view with { Meetings = view.Meetings.RemoveAll(meeting => meeting.Number == e.Number) },
+        CountEvent.NextChosen e => view with { Choices = view.Choices.RemoveAll(choice => choice.After == e.After).Add(e) },
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 

@@ -18,11 +18,13 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
         .Where(row => row.Bills.Any(one => one.Bill == bill && one is { Standing: HearingStatus.Set, Outcome: null }))
         .OrderBy(row => row.Hearing.Day);
 
-    /// <summary>The next first: its committee, those that have it on an agenda, the floors, and then where it has been.</summary>
-    public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> hearings, DateTimeOffset now)
+    /// <summary>The next first: its committee, those that have it on an agenda or get it later, the floors, where it has been.</summary>
+    /// <param name="count">It has staff's choices of the next committee.</param>
+    public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> hearings, DateTimeOffset now, CountView count)
     {
         var known = hearings.ToList();
         var outlook = BillOutlook.Of(bill, known, LegislativeCalendar.Empty, now);
+        var route = BillRoute.Of(bill, known, now, count)?.Committees ?? [];
         var (here, there) = (bill.Place?.House is "Senate" or "Assembly" ? bill.Place.House : bill.Number!.Origin) == "Senate"
             ? ("SFLOOR", "AFLOOR")
             : ("AFLOOR", "SFLOOR");
@@ -30,6 +32,7 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
         [
             outlook.Holder?.IsCommittee() is true ? outlook.Holder.Code : null,
             .. Coming(bill.Number!.Id, known, California.Day(now)).Select(row => row.Hearing.Committee),
+            .. route.Select(committee => committee.Code),
             here, bill.Number.IsOfOneHouse ? null : there, outlook.Heard?.Hearing.Committee,
             .. bill.RollCalls.Reverse().Select(call => call.Location),
         ];
@@ -39,7 +42,7 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
                let chamber = District.ChamberOf(location)
                where chamber is not null
                let listed = known.Find(row => row.Hearing.Committee == location)?.Committee
-                   ?? (outlook.Holder?.Code == location ? outlook.Holder.Name : null)
+                   ?? route.Prepend(outlook.Holder).FirstOrDefault(body => body?.Code == location)?.Name
                orderby outlook.IsDoneIn(location)
                select new Venue(location, chamber.Value, bill.Committees.GetValueOrDefault(location)?.Name ?? Bare(listed) ?? location),
         ];

@@ -8,10 +8,13 @@ namespace CalCities.Collab.Counts;
 /// <summary>What a city has done toward one legislator. Called is about this vote. IsAsked: an open alert asks it to call them.</summary>
 public sealed record CityEffort(CityRow City, bool Wrote, bool Called, bool IsAsked)
 {
-    public bool HasActed => Wrote || Called;
+    /// <summary>The position that it wrote or called for, if that is its own and not the league's.</summary>
+    public Voting.Position? Own { get; init; }
+
+    public bool HasActed => Wrote || Called || Own is not null;
 
     /// <summary>A letter is no call, and cities that wrote are the best callers.</summary>
-    public bool CanBeAsked => !Called && !IsAsked;
+    public bool CanBeAsked => !Called && !IsAsked && Own is null;
 }
 
 /// <summary>One member of the body that is counted. Person is null for someone whom the hub can't link.</summary>

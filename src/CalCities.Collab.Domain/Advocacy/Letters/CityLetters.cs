@@ -107,7 +107,28 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
 }
 
 /// <summary>A city's own position. Print: the version that it was recorded on.</summary>
-public sealed record OwnPosition(MotionWords Words, Authority Authority, string Print, DateTimeOffset At);
+public sealed record OwnPosition(MotionWords Words, Authority Authority, string Print, DateTimeOffset At)
+{
+    /// <summary>Its words, unless they ask what the league asks or were about the bill before a gut-and-amend.</summary>
+    public MotionWords? IfDifferent(MotionWords league, ImmutableArray<BillPrint> prints)
+    {
+        var isTheSame = new PositionFact("", league, null, "").AsksAs(Words);
+        return isTheSame || PositionFact.IsReplacedSince(At, prints) ? null : Words;
+    }
+
+    /// <summary>All that a city enters, as one text. It is empty without a position.</summary>
+    public static string Wording(OwnPosition? own) => own is null ? "" : Wording(own.Words, own.Authority);
+
+    /// <inheritdoc cref="Wording(OwnPosition?)"/>
+    public static string Wording(MotionWords words, Authority authority)
+    {
+        var source = authority.Kind == AuthorityKind.Council ? "council action" : "legislative platform";
+        return $"{words.InWords().TrimEnd('.')}, by our {source} of {California.Date(authority.On)}";
+    }
+}
+
+/// <summary>What an alert learns of the city of whoever answers it.</summary>
+public sealed record OwnPositionFact(OwnPosition Own) : Fact;
 
 /// <summary>One letter. Text: what it began from, and At: when; Answers: what the city has written into it, by field. IsOwn: it speaks for the city's own position.</summary>
 public sealed record Letter(

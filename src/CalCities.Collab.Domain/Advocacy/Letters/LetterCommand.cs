@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
@@ -20,7 +21,12 @@ public abstract record LetterCommand : ICommand
 
     /// <summary>The city has a position of its own, which is not the league's, and by which authority.</summary>
     [Kind("letters.stand-apart")]
-    public sealed record StandApart(MotionWords Words, Authority By) : LetterCommand;
+    public sealed record StandApart(MotionWords Words, Authority By) : LetterCommand
+    {
+        /// <summary>The <see cref="OwnPosition.Wording(OwnPosition?)"/> that its writer saw. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>The city speaks for the league's position again.</summary>
     [Kind("letters.rejoin")]

@@ -72,6 +72,8 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
 
     public static CityLetters Fold(CityLetters state, Recorded<LetterEvent> recorded) => CityLetters.Fold(state, recorded);
 
+    public static Fact? GetFact(CityLetters state) => state.Own is { } own ? new OwnPositionFact(own) : null;
+
     /// <summary>All that a letter keeps of its surroundings when it is finished now.</summary>
     public static Citation Cited(BillFact bill, Letter letter, Stationery stationery, Legislature legislature) => Cited(bill) with
     {
@@ -100,6 +102,7 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
         : league is { IsDeclined: false } && league.AsksAs(words) && state.Own?.Words != words ? LetterRefusals.SamePosition
         : !IsGiven(c.By, context) ? LetterRefusals.BadAuthority
         : bill.Prints.FirstOrDefault()?.Id is var print && state.Own is { } own && (own.Words, own.Authority, own.Print) == (words, c.By, print ?? "") ? Decision<LetterEvent>.Accept()
+        : Edits.WouldOverwrite(c.Replaces, OwnPosition.Wording(state.Own), OwnPosition.Wording(words, c.By)) ? Edits.SavedMeanwhile
         : new LetterEvent.StoodApart(bill.Number, words, c.By, print ?? "", by);
 
     private static Decision<LetterEvent> Begin(

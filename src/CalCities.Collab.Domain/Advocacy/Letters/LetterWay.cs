@@ -1,3 +1,4 @@
+using CalCities.Collab.Alerts;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
@@ -73,6 +74,13 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         var known = all.OfType<Addressee>().Concat(Coming(hearings, now).Select(CommitteeOf)).DistinctBy(to => (to.Kind, to.Code));
         return [.. known.Where(to => !outlook.IsDoneIn(to.Code))];
     }
+
+    /// <summary>The committees to which open alerts ask for letters. Staff can know of the next one before the history does.</summary>
+    public static IEnumerable<Addressee> AskedFor(AlertView? alerts) =>
+        from alert in alerts?.Open ?? []
+        let letter = alert.Letter
+        where letter is { Body: ['C', 'X' or 'S', ..] } && letter.To.StartsWith("the ", StringComparison.Ordinal)
+        select new Addressee(AddresseeKind.Committee, letter.Body, letter.To["the ".Length..]);
 
     private static LetterWay OfMeasure(MeasureRules rules, MeasureFacts facts, DateTimeOffset now)
     {

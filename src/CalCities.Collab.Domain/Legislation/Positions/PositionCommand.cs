@@ -114,7 +114,12 @@ public abstract record PositionCommand : ICommand
 
     /// <summary>It has qualified for the ballot, as this measure ("Proposition 33, November 2028"); empty: it has not. From then on the league asks nobody for letters or calls on it.</summary>
     [Kind("positions.put-on-ballot")]
-    public sealed record PutOnBallot(string Measure) : PositionCommand;
+    public sealed record PutOnBallot(string Measure) : PositionCommand
+    {
+        /// <summary>The name that its writer saw. Null replaces whatever is there.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>Hands the position to the measure's successor, if it has one; by the hub's rule alone.</summary>
     [Kind("positions.pass-on")]

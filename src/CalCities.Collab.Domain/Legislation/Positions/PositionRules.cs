@@ -201,6 +201,8 @@ internal sealed class PositionRules(PositionView state, BillFact bill, Actor.Per
         var measure = PlainText.Line(c.Measure);
         if (measure.Length > MaxReasonLength)
             return PositionRefusals.BadMeasure;
+        if (Edits.WouldOverwrite(c.Replaces, state.OnBallot, measure))
+            return Edits.SavedMeanwhile;
         return measure == state.OnBallot ? Unchanged : new PositionEvent.PutOnBallot(bill.Number, measure, Signed);
     }
 }

@@ -34,4 +34,16 @@ public sealed class CityPositionQueries(IHubDatabase database)
             positions[new(bill)] = new((Position)position, DateTimeOffset.FromUnixTimeMilliseconds(at), null);
         return positions.ToImmutable();
     }, cancel);
+
+    /// <summary>The positions that cities have recorded on these bills. The caller shows each only to that city's officials.</summary>
+    public async Task<ILookup<BillId, (CityId City, CityPosition Position)>> RecordedOn(IEnumerable<BillId> bills)
+    {
+        var query = new CommandDefinition(
+            $"select bill, city, position, at from city_positions where {Dialect.Among(database.IsPostgres, "bill", "@asked")}",
+            new { asked = bills.Select(bill => bill.Value).ToArray() });
+        var rows = await database.Read(connection => connection.QueryAsync<(string Bill, string City, long Position, long At)>(query));
+        return rows.ToLookup(
+            row => new BillId(row.Bill),
+            row => (new CityId(row.City), new CityPosition((Position)row.Position, DateTimeOffset.FromUnixTimeMilliseconds(row.At), null)));
+    }
 }

@@ -40,13 +40,36 @@ internal sealed class AlertEmails(LiveTopics topics, CityActionQueries actions) 
         if (open.Count == 0)
             return null;
         var legislature = await topics.Legislature(CancellationToken.None);
-        var blocks = open.SelectMany(alert => Request(alert.Words, alert.Ask, alert.Due).Concat(CallCard(alert, reader, legislature)));
+        var recorded = await RecordedPosition(id, reader.Viewer);
+        List<MailBlock> blocks = [];
+        foreach (var alert in open)
+        {
+            var own = recorded?.IfDifferent(alert.Words, bill?.Prints ?? []);
+            blocks.AddRange(own is null ? Request(alert.Words, alert.Ask, alert.Due) : [OwnRequest(alert, own)]);
+            blocks.AddRange(CallCard(alert, own, reader, legislature));
+        }
+
         return usual with { Blocks = [.. blocks], Button = Button(open, reader) };
     }
 
-    private static IEnumerable<MailBlock> CallCard(Alert alert, MailReader reader, Legislature legislature)
+    /// <summary>It leaves out staff's words, which ask for what the reader's city doesn't want.</summary>
+    private static MailBlock OwnRequest(Alert alert, MotionWords own)
     {
-        if (alert.Script is not { } script)
+        var step = PositionFact.Asks(own.Position) ? $"Speak for your city’s position. {Deadline(alert.Due)}" : "No action is needed.";
+        return MailBlock.Paragraph($"{AlertWords.Difference(own, alert.Words)} {step}");
+    }
+
+    private async Task<OwnPosition?> RecordedPosition(BillId bill, Viewer reader)
+    {
+        if (reader.Profile.Home is not { } city)
+            return null;
+        return (await topics.Read(CityLettersId.Of(city, bill), reader)).View?.Own;
+    }
+
+    private static IEnumerable<MailBlock> CallCard(Alert alert, MotionWords? own, MailReader reader, Legislature legislature)
+    {
+        var position = (own ?? alert.Words).Position!.Value;
+        if (alert.Script is not { } script || !PositionFact.Asks(position))
             yield break;
         foreach (var target in alert.TargetsOf(reader.Viewer.Member))
         {
@@ -58,10 +81,10 @@ internal sealed class AlertEmails(LiveTopics topics, CityActionQueries actions) 
                 yield return MailBlock.Links(numbers);
         }
 
-        var asksForAye = PositionFact.AsksForAye(alert.Words.Position!.Value);
+        var asksForAye = PositionFact.AsksForAye(position);
         var opening = AlertWords.Opening(reader.Viewer.Profile, $"{alert.Request.Bill.Number}", asksForAye);
         yield return MailBlock.Paragraph("What to say:");
-        yield return MailBlock.Bullets([opening, .. script.Lines()]);
+        yield return MailBlock.Bullets([opening, .. AlertWords.Points(script, own)]);
     }
 
     private static MailLink Button(List<Alert> open, MailReader reader)

@@ -13,24 +13,37 @@ internal sealed record AlertOption(string Key, string Words, RequestKind Kind, H
     public Venue? Venue { get; private init; }
 
     /// <summary>Only bodies that have yet to decide, the next one first.</summary>
-    public static List<AlertOption> All(BillView bill, HearingList hearings, DateTimeOffset now)
+    public static List<AlertOption> All(BillView bill, HearingList hearings, DateTimeOffset now, CountView count)
     {
+        var route = BillRoute.Of(bill, hearings.Rows, now, count);
         var letters =
-            from to in LetterWay.Now(bill, now, hearings).To is null ? [] : LetterWay.All(bill, now, hearings)
+            from to in Addressees(bill, hearings, now, route)
             let hearing = HearingOf(to.Code, hearings.Rows, now)
             select new AlertOption($"letter/{to.Body()}", $"A letter to {to.InSentence()}", RequestKind.Letter, hearing)
             {
                 Letter = new(to.Body(), to.InSentence()),
             };
         var calls =
-            from venue in bill.Number!.Kind is null ? Venue.AllOf(bill, hearings.Rows, now) : []
+            from venue in bill.Number!.Kind is null ? Venue.AllOf(bill, hearings.Rows, now, count) : []
             where venue.IsAhead(bill, hearings.Rows, now)
             let hearing = HearingOf(venue.Location, hearings.Rows, now)
             select new AlertOption($"call/{venue.Location}", $"Calls to their legislators: {venue.InWords}", RequestKind.Call, hearing)
             {
                 Venue = venue,
             };
-        return [.. letters, .. calls, new("other", "Something else", RequestKind.Any, HearingOf(null, hearings.Rows, now))];
+        var other = new AlertOption("other", "Something else", RequestKind.Any, HearingOf(null, hearings.Rows, now));
+        // The first is chosen in the form, and the floor is not next just because nothing else is known.
+        return route is { NeedsChoice: true } ? [other, .. calls] : [.. letters, .. calls, other];
+    }
+
+    /// <summary>Letters to the next committee can't wait until the history has the bill there.</summary>
+    private static ImmutableArray<Addressee> Addressees(BillView bill, HearingList hearings, DateTimeOffset now, BillRoute? route)
+    {
+        if (LetterWay.Now(bill, now, hearings).To is not null)
+            return LetterWay.All(bill, now, hearings);
+        if (route is not { HasLeft: true, Committees: [var next, ..] })
+            return [];
+        return [new(AddresseeKind.Committee, next.Code, $"{next.Name} Committee")];
     }
 
     /// <summary>The committee hearing that an alert about this body must come before. Without a body, it is the next one.</summary>

@@ -34,6 +34,24 @@ internal static class AlertWords
 
     public static string Position(MotionWords words) => $"The league’s position: {words.InWords().TrimEnd('.')}.";
 
+    public static string OwnPosition(MotionWords own) => $"Your city’s position: {own.InWords().TrimEnd('.')}.";
+
+    /// <summary>For an official whose city has recorded another position than the one that an alert speaks for.</summary>
+    public static string Difference(MotionWords own, MotionWords league) => $"{OwnPosition(own)} {Position(league)}";
+
+    /// <summary>What a caller says after the opening. The league's talking points argue for the league's position.</summary>
+    public static string[] Points(CallScript script, MotionWords? own)
+    {
+        if (own is null)
+            return script.Lines();
+        return own.Condition == "" ? [] : [$"Our city’s position: {own.InWords().TrimEnd('.')}."];
+    }
+
+    /// <summary>"Called", or "Called, for the city’s own position: Support".</summary>
+    public static string Of(AlertResponse response) => response.Own?.Position is { } own
+        ? $"{Of(response.Done)}, for the city’s own position: {MotionText.Of(own)}"
+        : Of(response.Done);
+
     /// <summary>A legislator's offices that have a number.</summary>
     public static IEnumerable<(string Office, string Phone)> Phones(Contact contact) =>
         new[] { (Office: "the Capitol", Phone: contact.CapitolPhone), (Office: "the district", Phone: contact.DistrictPhone) }

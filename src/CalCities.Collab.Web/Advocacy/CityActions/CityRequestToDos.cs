@@ -56,12 +56,17 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
         await page.View(CityLettersId.Of(city, bill)) ?? CityLetters.Nothing,
         PositionDecider.GetFact(await page.View(PositionId.Of(bill)) ?? PositionView.Nothing) as PositionFact);
 
-    /// <summary>Null if the city has sent the letter that it asks for.</summary>
+    /// <summary>Null if the city has sent the letter that it asks for, or its own position asks for nothing.</summary>
     private async Task<ToDo?> OfAlert(IWatching page, CityId? writesFor, AlertRow row)
     {
         var (request, bill) = (row.Request, await page.View(row.Request.Bill));
         var what = request.Kind == RequestKind.Call ? "Call your legislator by" : "Action alert, due";
-        var details = $"{what} {California.DateAndTime(row.Due)}: {Notice.Shorten(row.Ask.Split('\n')[0])}";
+        var recorded = writesFor is { } home ? (await page.View(CityLettersId.Of(home, request.Bill)))?.Own : null;
+        var own = recorded?.IfDifferent(request.Words, bill?.Prints ?? []);
+        if (own is not null && !PositionFact.Asks(own.Position))
+            return null;
+        var ask = own is null ? row.Ask.Split('\n')[0] : AlertWords.Difference(own, request.Words);
+        var details = $"{what} {California.DateAndTime(row.Due)}: {Notice.Shorten(ask)}";
         var toDo = new ToDo($"alert/{request.Bill}/{row.Alert}", bill is null ? row.Number : BillNames.WithSubject(bill), details,
             request.Kind == RequestKind.Call ? "Call" : "Respond", $"/alerts/{request.Bill}#alert-{row.Alert}")
         {

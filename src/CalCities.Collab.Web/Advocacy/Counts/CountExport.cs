@@ -21,6 +21,7 @@ internal static class CountExport
     [
         "Legislator", "Party", "District", "Role", "Lean", "Set by", "Set on", "Set with the party", "Reason", "Meetings", "Vote",
         "Earlier votes", "Cities that wrote", "Cities that called", "Cities that haven’t acted", "Callers heard",
+        "Cities with their own position",
     ];
 
     /// <summary>What legislators and callers said in confidence is exported only when that is asked for.</summary>
@@ -37,11 +38,11 @@ internal static class CountExport
             || (await topics.Read(bill, viewer, cancel)).View is not { } view)
             return Results.NotFound();
         var (known, now) = ((await hearings.Of(bill, cancel)).Rows, clock.GetUtcNow());
-        if (Venue.AllOf(view, known, now).FirstOrDefault(one => at is null || one.Location == at) is not { } venue)
+        var leans = (await topics.Read(CountId.Of(bill), viewer, cancel)).View ?? CountView.Empty;
+        if (Venue.AllOf(view, known, now, leans).FirstOrDefault(one => at is null || one.Location == at) is not { } venue)
             return new RefusalResult("The bill has moved on. Open its count again.", StatusCodes.Status404NotFound);
 
         var legislature = await topics.Legislature(cancel);
-        var leans = (await topics.Read(CountId.Of(bill), viewer, cancel)).View ?? CountView.Empty;
         var alerts = (await topics.Read(AlertId.Of(bill), viewer, cancel)).View?.Alerts ?? [];
         var count = VoteCount.Of(view, venue, legislature, leans, after is not null && after == CountWords.KeyOf(venue.VoteOn(view)));
         var position = (await topics.Read(PositionId.Of(bill), viewer, cancel)).View ?? PositionView.Nothing;
@@ -81,6 +82,7 @@ internal static class CountExport
             string.Join('\n', row.Earlier.Select(one => CountWords.Earlier(bill, one.RollCall, one.Ballot))),
             Names(city => city.Wrote), Names(city => city.Called), Names(city => !city.HasActed),
             string.Join('\n', row.Reports.Where(CountWords.SaysSomething).Select(one => $"{one.By.DisplayName}: {AlertWords.Of(one)}")),
+            CountWords.Disagreeing(row),
         ];
 
         string Names(Func<CityEffort, bool> fits) => CountWords.Cities(row, fits);

@@ -28,7 +28,7 @@ public sealed partial class CountPage : LiveComponent
     private IndexWatch<HearingList>? hearings;
     private IndexWatch<ImmutableDictionary<MemberId, MemberRow>>? people;
     private Venue? venue;
-    private bool looked;
+    private bool looked, wasWaiting;
 
     [Parameter, EditorRequired] public required string Id { get; set; }
 
@@ -57,13 +57,24 @@ public sealed partial class CountPage : LiveComponent
     /// <summary>The address names the vote to look past, so that the next one still shows when it comes.</summary>
     private bool IsAgain => After is not null && After == CountWords.KeyOf(venue?.VoteOn(bill!.View!));
 
-    private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, HearingsOfBill, Clock.GetUtcNow())];
+    private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, HearingsOfBill, Clock.GetUtcNow(), Leans)];
+
+    private CountView Leans => leans?.View ?? CountView.Empty;
+
+    private BillRoute? Route => BillRoute.Of(bill!.View!, HearingsOfBill, Clock.GetUtcNow(), Leans);
+
+    /// <summary>The floor's count would look like the next one, so it opens only if the address asks for it.</summary>
+    private bool IsWaiting => wasWaiting && Route is { NeedsChoice: true };
+
+    /// <summary>A page that was waiting shows whatever a colleague chooses.</summary>
+    private Venue? Counted => wasWaiting ? Venues[0] : venue;
 
     protected override async Task Follow()
     {
         var id = new BillId(Id);
         bill = id.Number is { Kind: null } ? await Watch(id) : null;
         venue = null;
+        wasWaiting = false;
         if (MaySee && bill!.View is not null)
             await FollowCount(id);
         looked = true;
@@ -81,7 +92,9 @@ public sealed partial class CountPage : LiveComponent
         cities = await Cities.All(Gone);
         records = await Records.Of(id.Number!.Years, Legislature, Gone);
         // It stays when the bill moves on, so that whoever is watching sees the result.
-        var venues = Venue.AllOf(bill!.View!, (await Hearings.Of(id, Gone)).Rows, Clock.GetUtcNow()).ToList();
+        var heard = (await Hearings.Of(id, Gone)).Rows;
+        var venues = Venue.AllOf(bill!.View!, heard, Clock.GetUtcNow(), Leans).ToList();
+        wasWaiting = At is null && BillRoute.Of(bill.View!, heard, Clock.GetUtcNow(), Leans) is { NeedsChoice: true };
         venue = venues.Find(one => one.Location == At) ?? venues[0];
         order.Clear();
         var members = Count()!.Rows.Select(row => row.Person).OfType<Legislator>().ToList();
@@ -94,7 +107,7 @@ public sealed partial class CountPage : LiveComponent
     {
         if (venue is null || bill?.View is not { } view)
             return null;
-        var count = VoteCount.Of(view, venue, Legislature, leans?.View ?? CountView.Empty, IsAgain);
+        var count = VoteCount.Of(view, Counted!, Legislature, Leans, IsAgain);
         var outreach = new Outreach(record?.Result ?? CityActionList.Empty, alerts?.View?.Alerts ?? [], People, League);
         return outreach.AddTo(count, view, Legislature, cities, Clock.GetUtcNow());
     }
@@ -110,7 +123,7 @@ public sealed partial class CountPage : LiveComponent
 
     /// <summary>Why cities can't be asked to call about this vote; null if they can.</summary>
     private string? Obstacle(BillView view) => AlertDecider.Validate(BillDecider.GetFact(view) as BillFact, League)?.Sentence
-        ?? (IsAgain ? null : CountWords.WhyClosed(venue!, view, HearingsOfBill, Clock.GetUtcNow()));
+        ?? (IsAgain ? null : CountWords.WhyClosed(Counted!, view, HearingsOfBill, Clock.GetUtcNow()));
 
     private HearingRow? NextHearing(VoteCount count) =>
         Venue.Coming(new(Id), HearingsOfBill, Today).FirstOrDefault(row => row.Hearing.Committee == count.Venue.Location);
@@ -119,6 +132,8 @@ public sealed partial class CountPage : LiveComponent
 
     private VotingRecord RecordOf(CountRow row) =>
         row.Person is { } one ? records.GetValueOrDefault(one.Id, VotingRecord.None) : VotingRecord.None;
+
+    private void OpenNext() => Navigation.NavigateTo(Route is { NeedsChoice: true } ? $"/bills/{Id}/count" : AddressOf(Venues[0]));
 
     private string AddressOf(Venue other) => $"/bills/{Id}/count?at={other.Location}";
 

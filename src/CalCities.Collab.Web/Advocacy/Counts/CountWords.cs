@@ -47,6 +47,10 @@ internal static class CountWords
     public static string Cities(CountRow row, Func<CityEffort, bool> fits) =>
         string.Join(", ", row.Cities.Where(fits).Select(city => city.City.Name));
 
+    /// <summary>"Davis (Support)": the cities that wrote or called for another position than the league's.</summary>
+    public static string Disagreeing(CountRow row) => string.Join(", ",
+        from city in row.Cities where city.Own is not null select $"{city.City.Name} ({Voting.MotionText.Of(city.Own!.Value)})");
+
     public static bool SaysSomething(CallReport report) => report.Heard != Heard.NotSaid || report.Note != "";
 
     /// <summary>Why a row has no legislator.</summary>

@@ -15,6 +15,7 @@ internal sealed record Outreach(
     {
         var wrote = Record.Wrote(League, bill.Prints);
         var calls = Record.Contacts(League, bill.Prints).Where(call => IsAbout(count, bill, call)).ToLookup(call => call.City);
+        var disagreeing = Record.Disagreeing(League, bill.Prints);
         var heard = Alerts.SelectMany(alert => alert.Reports).ToLookup(report => report.Legislator);
         var asked = (from alert in Alerts
                      where alert.End is null && alert.Due > now && alert.Request.Body == count.Venue.Location
@@ -31,7 +32,10 @@ internal sealed record Outreach(
 
         CityEffort Effort(CityRow city, LegislatorId legislator) => new(city, wrote.Contains(city.City),
             calls[city.City].Any(call => call.Legislators.IsEmpty || call.Legislators.Contains(legislator)),
-            asked.Contains((city.City, legislator)));
+            asked.Contains((city.City, legislator)))
+        {
+            Own = disagreeing.GetValueOrDefault(city.City)?.Words.Position,
+        };
     }
 
     /// <summary>A call about a committee's vote is none about the floor's, or about a second vote.</summary>

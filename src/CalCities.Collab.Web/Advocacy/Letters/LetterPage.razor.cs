@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Alerts;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
@@ -30,6 +31,7 @@ public sealed partial class LetterPage : LiveComponent
     private readonly HashSet<string> contested = new(StringComparer.Ordinal);
     private KeptFields? fields;
     private Watch<CityLetters>? letters;
+    private Watch<AlertView>? alerts;
     private Watch<BillView>? bill;
     private Watch<LegislatureView>? legislature;
     private Watch<PositionView>? position;
@@ -72,7 +74,7 @@ public sealed partial class LetterPage : LiveComponent
 
     /// <summary>Whether the bill has left whom the letter is to.</summary>
     private bool IsPassedBy => !Measure.HasEnded && hearings?.Result is { } known
-        && !LetterWay.All(bill!.View!, Clock.GetUtcNow(), known).Any(Letter!.To.IsSameAs);
+        && !LetterWay.All(bill!.View!, Clock.GetUtcNow(), known).Concat(LetterWay.AskedFor(alerts?.View)).Any(Letter!.To.IsSameAs);
 
     /// <summary>What the hub has, by field: one object a letter as it stands.</summary>
     private IReadOnlyDictionary<string, string> Values
@@ -101,6 +103,7 @@ public sealed partial class LetterPage : LiveComponent
             rules = await WatchIndex(HearingQueries.TopicOfLetterRules, "all", Hearings.LetterRules, static (_, all) => all);
             legislature = await Watch(LegislatureId.California);
             calendar = await Watch(CalendarId.Legislature);
+            alerts = await Watch(AlertId.Of(Id.Bill));
             if (StationeryId.Of(Id.City).Stream.IsWellFormed())
                 stationery = await Watch(StationeryId.Of(Id.City));
             bill = await Watch(Id.Bill);
@@ -158,6 +161,13 @@ public sealed partial class LetterPage : LiveComponent
         {
             if (Letter is not { Stage: LetterStage.Draft } letter)
                 return new(false, null);
+            if (IsOfAuthority(field) && (contested.Contains(ByField) || WasChangedMeanwhile(field, text, was)))
+            {
+                contested.Add(ByField);
+                StateHasChanged();
+                return new(false, null);
+            }
+
             KeyValuePair<string, string>[] sent = IsOfAuthority(field) ? [.. typed.Where(one => IsOfAuthority(one.Key))] : [new(field, text)];
             // What this page has saved is no colleague's, though the browser may not have heard of it.
             LetterCommand? command = !IsOfAuthority(field) ? new LetterCommand.Fill(letter.Id, field, text) { Was = saved.GetValueOrDefault(field)?.Trim() == letter.Answer(field) ? letter.Answer(field) : was }
@@ -184,14 +194,33 @@ public sealed partial class LetterPage : LiveComponent
         }
     }
 
-    private Task<KeptFields.KeptField> KeepMine(string field) => Keep(field, typed.GetValueOrDefault(field, Letter!.Answer(field)), Letter!.Answer(field));
+    /// <summary>Whether a colleague has saved something else in the field since its writer began.</summary>
+    private bool WasChangedMeanwhile(string field, string text, string? was)
+    {
+        var now = Values[field];
+        return was is not null && now != was && now != text && now != saved.GetValueOrDefault(field);
+    }
+
+    private string SavedIn(string field) => field == ByField ? LetterPaper.AuthorityOf(Letter!) : Letter!.Answer(field);
+
+    private Task<KeptFields.KeptField> KeepMine(string field)
+    {
+        if (field == ByField)
+            contested.Remove(field);
+        var theirs = Values.GetValueOrDefault(field, "");
+        return Keep(field, typed.GetValueOrDefault(field, theirs), theirs);
+    }
 
     private async Task TakeTheirs(string field)
     {
         await LastTyped();
         contested.Remove(field);
-        typed.Remove(field);
-        await fields!.Drop(field);
+        string[] parts = field == ByField ? [ByField, DayField] : [field];
+        foreach (var part in parts)
+        {
+            typed.Remove(part);
+            await fields!.Drop(part);
+        }
     }
 
     /// <summary>The authority as it stands in the form; null until both its parts do. The day of another kind is not this one's.</summary>

@@ -61,7 +61,7 @@ internal static class LetterPaper
         : letter.Words.Condition.Length == 0 ? $"Position: {MotionText.Of(letter.Words.Position!.Value)}"
         : $"Position: {MotionText.Of(letter.Words.Position!.Value)}: {letter.Words.Condition}";
 
-    private static string AuthorityOf(Letter letter) => letter.Authority switch
+    public static string AuthorityOf(Letter letter) => letter.Authority switch
     {
         { Kind: AuthorityKind.Council, On: var on } => $"Our council took this position on {California.LongDate(on)}.",
         { On: var on } => $"This position follows the legislative platform that our council adopted on {California.LongDate(on)}.",

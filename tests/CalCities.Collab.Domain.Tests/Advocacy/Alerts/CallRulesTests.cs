@@ -2,6 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
@@ -38,6 +39,28 @@ public sealed class CallRulesTests
     public void A_correction_asks_before_it_replaces_a_colleagues() =>
         Asked.When(new AlertCommand.Reword(1, "Ask for an aye.", "Three."), Staff).After
             .AsksBeforeReplacing("Ask for an aye.\nThree.", Staff, seen => new AlertCommand.Reword(1, "Ask.", "Four.") { Replaces = seen });
+
+    [Fact]
+    public void A_new_deadline_asks_before_it_replaces_a_colleagues() => Asked.AsksBeforeReplacing(
+        California.DateAndTime(Ask.Due), Staff, seen => new AlertCommand.SetDeadline(1, Ask.Due.AddHours(1)) { Replaces = seen });
+
+    [Theory]
+    [InlineData(Position.Oppose, Position.Oppose)]
+    [InlineData(Position.Support, null)]
+    public void A_call_is_recorded_for_the_citys_own_position_where_that_differs(Position recorded, Position? own)
+    {
+        var city = new OwnPositionFact(new(new(recorded, "", ""), new(AuthorityKind.Council, new(2025, 1, 14)), "", By.Start));
+        var asked = Asked.Knowing(AlertId.Of(Bill).Stream, city);
+        var before = Called.Knowing(AlertId.Of(Bill).Stream, city);
+
+        Assert.Equal(own, OwnAfter(asked, Report));
+        Assert.Equal(own, OwnAfter(asked, new AlertCommand.Answer(1, AlertAnswer.Met)));
+        Assert.Null(OwnAfter(asked, new AlertCommand.Answer(1, AlertAnswer.Cannot)));
+        Assert.Null(OwnAfter(before, Report with { Note = "A note on the earlier call." }));
+
+        static Position? OwnAfter(FakeAlerts alerts, AlertCommand command) =>
+            alerts.When(command, Davis).After.State.Find(1)!.ResponseOf(new("davis"))!.Own?.Position;
+    }
 
     [Fact]
     public void Each_is_told_whom_to_call_and_those_who_called_hear_the_vote_and_its_correction()

@@ -76,6 +76,24 @@ public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClass
         await Shows(page, "fieldset + p", "This goes to one person. It leaves out 1 whose legislators don’t vote there.");
     }
 
+    [Fact]
+    public async Task A_new_deadline_asks_before_it_replaces_the_one_that_a_colleague_set_meanwhile()
+    {
+        var due = California.At(California.Day(TestClock.Now).AddDays(3), new(17, 0));
+        await Act(staff, AlertId.Of(Bill), new AlertCommand.Call("Write.", due, ["Davis"], [new(davis, "")]));
+        await SignIn(staff);
+        var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
+        await page.WaitForElementAsync("#due-time-1", Patience);
+        await Act(staff, AlertId.Of(Bill), new AlertCommand.SetDeadline(1, due.AddDays(1)));
+        await Shows(page, "#alert-1 + p b", California.DateAndTime(due.AddDays(1)));
+
+        await page.InvokeAsync(() => page.Find("form:has(#due-time-1)").Submit());
+        await Shows(page, ".saved-version", $"Saved now: {California.DateAndTime(due.AddDays(1))}");
+        await page.InvokeAsync(() => page.Find("form:has(#due-time-1)").Submit());
+
+        await Shows(page, "#alert-1 + p b", California.DateAndTime(due));
+    }
+
     [Fact, Everyday, OwnHub]
     public async Task Staff_ask_a_division_whoever_is_asked_answers_and_staff_see_it_by_division()
     {

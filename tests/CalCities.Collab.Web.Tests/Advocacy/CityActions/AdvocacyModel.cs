@@ -18,13 +18,22 @@ internal sealed class AdvocacyModel
 
     public List<ModelLetter> Letters { get; } = [];
 
-    public List<(MemberId Member, ModelAlert Alert)> Calls { get; } = [];
+    public List<ModelCall> Calls { get; } = [];
+
+    /// <summary>The positions that cities have recorded as their own.</summary>
+    public Dictionary<string, Position> Own { get; } = new(StringComparer.Ordinal);
 
     public bool IsStopped => Result is MomentKind.Failed or MomentKind.Held;
 
     public IEnumerable<ModelAlert> Open => Alerts.Where(alert => !alert.HasEnded && !alert.IsDecided);
 
     public static string CityOf(MemberId member) => member.Value.Split('-')[0];
+
+    public Position PositionOf(MemberId member) => Own.GetValueOrDefault(CityOf(member), Position);
+
+    public bool Disagrees(MemberId member) => PositionOf(member) != Position;
+
+    public bool HasCalled(ModelAlert alert, MemberId member) => Calls.Exists(call => call.Member == member && call.Alert == alert);
 
     public bool IsAhead(string body) => !IsStopped && (body == Floor || Result is null or MomentKind.OnSuspense);
 
@@ -49,7 +58,7 @@ internal sealed class AdvocacyModel
             alert.HasEnded = true;
     }
 
-    public bool HasAnswered(ModelAlert alert, MemberId member) => Calls.Contains((member, alert)) || HasLetterFor(alert, member)
+    public bool HasAnswered(ModelAlert alert, MemberId member) => HasCalled(alert, member) || HasLetterFor(alert, member)
         || Letters.Exists(letter => (letter.By, letter.Number, letter.IsInHub) == (member, alert.Id, false));
 
     /// <summary>Two alerts for one letter are one to-do.</summary>
@@ -59,14 +68,23 @@ internal sealed class AdvocacyModel
     public string[] Wrote() => Sorted(Letters.Where(letter => letter.Position == Position).Select(letter => letter.City));
 
     public string[] CalledAbout(string body) =>
-        Sorted(Calls.Where(call => call.Alert.Body == body && call.Alert.Position == Position).Select(call => CityOf(call.Member)));
+        Sorted(Calls.Where(call => call.Alert.Body == body && call.Position == Position).Select(call => CityOf(call.Member)));
+
+    /// <summary>The cities that wrote or called for a position of their own that is not the league's.</summary>
+    public string[] ActedAgainst() => Sorted(
+    [
+        .. from letter in Letters where letter.IsOwn && letter.Position != Position select letter.City,
+        .. from call in Calls where call.Position != call.Alert.Position && call.Position != Position select CityOf(call.Member),
+    ]);
 
     /// <summary>A letter to nobody in particular is taken for the city's other letter, if it has one.</summary>
     private bool HasLetterFor(ModelAlert alert, MemberId member)
     {
-        var own = Letters.FindAll(letter => letter.City == CityOf(member) && letter.Position == alert.Position);
-        return alert.Kind == RequestKind.Letter && own.Count > 0
-            && (own.Exists(letter => letter.Body == alert.Body) || own.TrueForAll(letter => letter.Body is null));
+        var byPosition = Letters.Where(letter => letter.City == CityOf(member)).GroupBy(letter => letter.Position);
+        return alert.Kind == RequestKind.Letter && byPosition.Any(alike =>
+            alike.Any(letter => Fits(letter) && (letter.Body == alert.Body || alike.All(other => other.Body is null))));
+
+        bool Fits(ModelLetter letter) => letter.IsOwn || letter.Position == alert.Position;
     }
 
     private static string[] Sorted(IEnumerable<string> cities) =>
@@ -92,4 +110,9 @@ internal sealed class ModelAlert(int id, RequestKind kind, string? body, Positio
 internal sealed record ModelLetter(MemberId By, string? Body, Position Position, int Number, bool IsInHub)
 {
     public string City => AdvocacyModel.CityOf(By);
+
+    public bool IsOwn { get; init; }
 }
+
+/// <param name="Position">What the caller spoke for.</param>
+internal sealed record ModelCall(MemberId Member, ModelAlert Alert, Position Position);

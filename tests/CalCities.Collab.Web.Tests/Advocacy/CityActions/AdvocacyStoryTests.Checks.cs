@@ -16,6 +16,7 @@ public sealed partial class AdvocacyStoryTests
         using var staff = await Host.Browser(Staff);
         foreach (var official in Officials)
             await CheckRequests(official);
+        await CheckScripts(Dissenter);
         await CheckAlerts(staff);
         await CheckLetters(staff);
         await CheckCount(staff, Committee);
@@ -37,12 +38,31 @@ public sealed partial class AdvocacyStoryTests
         Expect("A new letter can go to the committee", model.IsAhead(Committee), recipients.Any(IsCommittee));
     }
 
+    private async Task CheckScripts(MemberId official)
+    {
+        var calls = model.Open.Count(alert => alert.Kind == Alerts.RequestKind.Call);
+        if (calls == 0)
+            return;
+        using var browser = await Host.Browser(official);
+        var page = await browser.Read($"/alerts/{bill}");
+        var vote = model.PositionOf(official) == Voting.Position.Support ? "yes" : "no";
+        var opening = $"I’m calling as Council Member of {NameOf(CityOf(official))} about {bill.Number}. Please vote {vote}.";
+        var script = model.Disagrees(official) ? opening : $"{opening} | It matters.";
+        Expect($"{official}'s scripts", List(Enumerable.Repeat(script, calls)), List(page.Says(".call ol li")));
+    }
+
     private async Task CheckAlerts(HttpClient staff)
     {
         var page = await staff.Read($"/alerts/{bill}");
         var answered = model.Alerts.Select(alert => Officials.Count(official => model.HasAnswered(alert, official))).Reverse();
         Expect("Responses", List(answered.Select(count => $"Responses by division: {Number(count)} of 3")), List(page.Says("caption")));
         Expect("Open alerts", model.Open.Count(), page.QuerySelectorAll("section.card.due").Length);
+        if (model.Result == MomentKind.Passed)
+        {
+            var first = page.Says("#ask-for option").First();
+            Expect("The first thing to ask for on a fiscal bill", "A letter to the Assembly Appropriations Committee", first);
+        }
+
         Expect("An alert can be about the committee", model.IsAhead(Committee), page.Says("#ask-for option").Any(IsCommittee));
     }
 
@@ -61,11 +81,14 @@ public sealed partial class AdvocacyStoryTests
         var page = await staff.Read($"/bills/{bill}/count?at={body}");
         string[] lines = [wrote == "" ? "" : $"Wrote: {wrote}", called == "" ? "" : $"Called: {called}"];
         Expect($"The count of {body}", List(lines.Where(line => line != "")), List(page.Says(".member .acted")));
+        var against = List(model.ActedAgainst().Select(city => $"For its own position: {NameOf(city)} (Oppose)"));
+        Expect($"The count of {body} has those that disagree", against, List(page.Says(".member .apart")));
         Expect($"The count of {body} asks for calls", model.IsAhead(body), page.QuerySelector(".ask-cities") is not null);
         if (model.IsAhead(body))
         {
             var isAsked = model.Open.Any(alert => alert is { Kind: Alerts.RequestKind.Call } && alert.Body == body);
-            var free = isAsked ? "" : Names(Officials.Select(CityOf).Except(model.CalledAbout(body), StringComparer.Ordinal));
+            string[] done = [.. model.CalledAbout(body), .. model.ActedAgainst()];
+            var free = isAsked ? "" : Names(Officials.Select(CityOf).Except(done, StringComparer.Ordinal));
             Expect($"Who can be asked to call about {body}", free, List(page.Says(".ask-cities .check .line")));
         }
 

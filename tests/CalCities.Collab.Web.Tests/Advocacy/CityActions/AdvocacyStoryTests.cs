@@ -18,6 +18,7 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
     private static readonly MomentKind[] Results = [MomentKind.Passed, MomentKind.Failed, MomentKind.OnSuspense, MomentKind.Held];
     private static readonly string[] Cities = ["Davis", "Woodland"];
     private static readonly MemberId[] Officials = [new("davis-mayor"), new("davis-member"), new("woodland-mayor")];
+    private static readonly MemberId Dissenter = Officials[2];
 
     private readonly List<string> story = [];
     private readonly Dictionary<string, int> begun = new(StringComparer.Ordinal);
@@ -34,23 +35,40 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
         {
             await Begin(seed);
             var result = Results[seed % Results.Length];
-            Func<Task<string?>>[] before = [Ask, Ask, Write, SendOwnLetter, Call, TakeLetterBack, Write];
+            Func<Task<string?>>[] before = [Ask, Ask, Write, SendOwnLetter, Call, TakeLetterBack, Write, StandApart];
             Func<Task<string?>>[] after = [Ask, Write, SendOwnLetter, Call, TakeResultBack, TakeLetterBack, ChangePosition, Withdraw];
             random.Shuffle(before);
             random.Shuffle(after);
-            foreach (var step in before.Prepend(Ask).Append(() => Confirm(result)).Concat(after))
-            {
-                if (await step() is not { } told)
-                    continue;
-                story.Add(told);
-                // The second wait is for the events that policies recorded during the first.
-                await CaughtUp();
-                await CaughtUp();
-                var faults = await Faults();
-                Assert.True(faults.Count == 0, $"Story {seed}: {string.Join("\n", faults)}\n  {string.Join("\n  ", story)}");
-            }
-
+            await Play(seed, before.Prepend(Ask).Append(() => Confirm(result)).Concat(after));
             await Take(Position.Watch);
+        }
+    }
+
+    [Fact]
+    public async Task A_city_that_disagrees_with_the_league_is_scripted_and_counted_for_its_own_position()
+    {
+        await Found();
+        await Begin(0);
+
+        await Play(0,
+        [
+            StandApart, () => Ask(RequestKind.Letter, Committee), () => SendOwnLetter(Dissenter), () => SendOwnLetter(Officials[0]),
+            () => Ask(RequestKind.Call, Committee), () => Call(Dissenter), () => Call(Officials[0]), ChangePosition,
+        ]);
+    }
+
+    private async Task Play(int seed, IEnumerable<Func<Task<string?>>> steps)
+    {
+        foreach (var step in steps)
+        {
+            if (await step() is not { } told)
+                continue;
+            story.Add(told);
+            // The second wait is for the events that policies recorded during the first.
+            await CaughtUp();
+            await CaughtUp();
+            var faults = await Faults();
+            Assert.True(faults.Count == 0, $"Story {seed}: {string.Join("\n", faults)}\n  {string.Join("\n  ", story)}");
         }
     }
 
@@ -80,10 +98,15 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
         await Report(MomentKind.ItemUp);
     }
 
-    private async Task<string?> Ask()
+    private Task<string?> Ask()
     {
         var kind = (RequestKind)random.Next(3);
         var body = kind == RequestKind.Any ? null : model.Result is null && random.Next(3) > 0 ? Committee : Floor;
+        return Ask(kind, body);
+    }
+
+    private async Task<string?> Ask(RequestKind kind, string? body)
+    {
         if (model.IsStopped)
             return null;
         ImmutableArray<CallTarget>? calls = kind == RequestKind.Call ? [new(new("4"), "Assemblymember for District 4")] : null;
@@ -102,9 +125,10 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
     private async Task<string?> Write()
     {
         var (by, body) = (Pick(Officials), model.IsAhead(Committee) && random.Next(3) > 0 ? Committee : Floor);
-        if (model.IsStopped || begun.ContainsKey($"{CityOf(by)}/{body}/{model.Position}"))
+        var key = $"{CityOf(by)}/{body}/{model.PositionOf(by)}";
+        if (model.IsStopped || begun.ContainsKey(key))
             return null;
-        var number = begun[$"{CityOf(by)}/{body}/{model.Position}"] = begun[CityOf(by)] = begun.GetValueOrDefault(CityOf(by)) + 1;
+        var number = begun[key] = begun[CityOf(by)] = begun.GetValueOrDefault(CityOf(by)) + 1;
         LetterCommand[] commands =
         [
             new LetterCommand.Begin(new(body == Floor ? AddresseeKind.Floor : AddresseeKind.Committee, body, body), "The city"),
@@ -116,17 +140,26 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
         ];
         foreach (var command in commands)
             await Do(by, CityLettersId.Of(new(CityOf(by)), bill), command);
-        model.Letters.Add(new(by, body, model.Position, number, IsInHub: true));
+        model.Letters.Add(new(by, body, model.PositionOf(by), number, IsInHub: true) { IsOwn = model.Own.ContainsKey(CityOf(by)) });
         return $"{by} writes to {body}.";
     }
 
-    private async Task<string?> SendOwnLetter()
+    private async Task<string?> StandApart()
     {
-        var by = Pick(Officials);
+        var record = new LetterCommand.StandApart(new(Position.Oppose, "", ""), new(AuthorityKind.Council, new(2025, 1, 21)));
+        await Do(Dissenter, CityLettersId.Of(new(CityOf(Dissenter)), bill), record);
+        model.Own[CityOf(Dissenter)] = Position.Oppose;
+        return $"{Dissenter} records that her city opposes it.";
+    }
+
+    private Task<string?> SendOwnLetter() => SendOwnLetter(Pick(Officials));
+
+    private async Task<string?> SendOwnLetter(MemberId by)
+    {
         if (model.Open.FirstOrDefault(one => one.Kind != RequestKind.Call && !model.HasAnswered(one, by)) is not { } alert)
             return null;
         await Do(by, AlertId.Of(bill), new AlertCommand.Answer(alert.Id, AlertAnswer.LetterSent));
-        model.Letters.Add(new(by, alert.Body, alert.Position, alert.Id, IsInHub: false));
+        model.Letters.Add(new(by, alert.Body, model.PositionOf(by), alert.Id, IsInHub: false) { IsOwn = model.Disagrees(by) });
         return FormattableString.Invariant($"{by} tells alert {alert.Id} of the city's own letter.");
     }
 
@@ -143,13 +176,15 @@ public sealed partial class AdvocacyStoryTests : HearingMailHost
         return $"This was not sent after all: {letter}.";
     }
 
-    private async Task<string?> Call()
+    private Task<string?> Call() => Call(Pick(Officials));
+
+    private async Task<string?> Call(MemberId by)
     {
-        var by = Pick(Officials);
         if (model.Open.FirstOrDefault(one => one.Kind == RequestKind.Call) is not { } alert)
             return null;
         await Do(by, AlertId.Of(bill), new AlertCommand.ReportCall(alert.Id, new("4"), Heard.Undecided, ""));
-        model.Calls.Add((by, alert));
+        if (!model.HasCalled(alert, by))
+            model.Calls.Add(new(by, alert, model.PositionOf(by)));
         return $"{by} calls about {alert.Body}.";
     }
 

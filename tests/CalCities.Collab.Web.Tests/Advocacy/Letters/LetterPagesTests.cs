@@ -304,6 +304,28 @@ public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared
         await Open("davis").WaitForAssertionAsync(() => Assert.Contains(chosen, page.Find(".sheet-of-paper").TextContent, StringComparison.Ordinal), Patience);
     }
 
+    [Theory]
+    [InlineData("Keep mine", "March 4, 2025")]
+    [InlineData("Use theirs", "January 21, 2025")]
+    public async Task Who_enters_an_authority_that_a_colleague_has_entered_meanwhile_chooses(string button, string chosen)
+    {
+        await Offer();
+        await Send(davis, new LetterCommand.Begin(Committee, "City of Davis"));
+        await Send(davis, new LetterCommand.Authorise(1, new(AuthorityKind.Council, new(2025, 1, 21))));
+        await SignIn(davis);
+        var page = Open("davis");
+        await page.WaitForElementAsync("#f-0", Patience);
+        var fields = page.FindComponent<KeptFields>().Instance;
+
+        Assert.Equal(new(false, null), await page.InvokeAsync(() => fields.Keep("{authority-day}", "2025-03-04", "")));
+        await Shows(page, ".stale .analysis", "Our council took this position on January 21, 2025.");
+        await page.InvokeAsync(() => Button(page, button).Click());
+
+        await Shows(page, ".stale p");
+        await page.WaitForAssertionAsync(
+            () => Assert.Contains($"position on {chosen}", page.Find(".sheet-of-paper").TextContent, StringComparison.Ordinal), Patience);
+    }
+
     [Fact]
     public async Task A_letter_to_a_committee_that_the_bill_has_left_says_so_until_it_was_sent()
     {

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using CalCities.Collab.Alerts;
+using CalCities.Collab.BillNumbers;
 using CalCities.Collab.CityActions;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Api.V1;
@@ -26,11 +28,16 @@ internal static class AlertsApi
         foreach (var row in (await alerts.Of(viewer.Member, clock.GetUtcNow(), cancel)).Rows)
         {
             var prints = (await topics.Read(row.Request.Bill, viewer, cancel)).View?.Prints ?? [];
-            if (sent.LetterFor(row.Request, viewer.Profile.Home, prints) is null)
-                open.Add(new(row.Request.Bill.Value, row.Alert, row.Number, row.Ask, row.Due));
+            if (sent.LetterFor(row.Request, viewer.Profile.Home, prints) is not null)
+                continue;
+            var own = (await RecordedOn(row.Request.Bill))?.IfDifferent(row.Request.Words, prints);
+            open.Add(new(row.Request.Bill.Value, row.Alert, row.Number, row.Ask, row.Due, own?.Position?.ToString()));
         }
 
         return TypedResults.Ok(new PageAnswer<AlertRowAnswer>([.. open], null));
+
+        async Task<OwnPosition?> RecordedOn(BillId bill) =>
+            viewer.Profile.Home is { } home ? (await topics.Read(CityLettersId.Of(home, bill), viewer, cancel)).View?.Own : null;
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id)
@@ -46,11 +53,17 @@ internal static class AlertsApi
 
     private static ActionAlertAnswer Shown(Alert alert) => new(
         alert.Id, alert.Words.Position?.ToString(), alert.Ask, alert.Due, alert.By.DisplayName, alert.At, alert.End?.ToString(),
-        [.. alert.Members.Select(asked => new AskedAnswer(asked.Member.Value, asked.Division, alert.AnswerOf(asked.Member)?.ToString()))]);
+        [.. alert.Members.Select(asked => Shown(asked, alert.ResponseOf(asked.Member)))]);
+
+    private static AskedAnswer Shown(AskedMember asked, AlertResponse? response) =>
+        new(asked.Member.Value, asked.Division, response?.Done.ToString(), response?.Own?.Position?.ToString());
 }
 
 /// <summary>What you are asked to do; its id is the bill's.</summary>
-public sealed record AlertRowAnswer(string Id, int Alert, string Number, string Ask, DateTimeOffset Due);
+public sealed record AlertRowAnswer(
+    string Id, int Alert, string Number, string Ask, DateTimeOffset Due,
+    [property: Description("The position that your city has recorded, if it is not the league's. Ask is then not meant for you.")]
+    string? CityPosition);
 
 /// <summary>The alerts on a measure as you may see them, the first first; version is 0 unless you are league staff.</summary>
 public sealed record AlertsAnswer(string Id, long Version, string Number, IReadOnlyList<ActionAlertAnswer> Alerts);
@@ -63,4 +76,6 @@ public sealed record ActionAlertAnswer(
 /// <summary>Someone who is asked.</summary>
 public sealed record AskedAnswer(
     string Member, string Division,
-    [property: Description("\"LetterSent\", \"Called\", \"Met\" or \"Cannot\"; null before they answer.")] string? Done);
+    [property: Description("\"LetterSent\", \"Called\", \"Met\" or \"Cannot\"; null before they answer.")] string? Done,
+    [property: Description("The position that they acted for, if it is their city's own. Don't count them for the league's.")]
+    string? CityPosition);

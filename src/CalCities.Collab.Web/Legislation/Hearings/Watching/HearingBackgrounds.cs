@@ -8,7 +8,7 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Reads the subjects of a hearing's bills and the league's positions on them, once for the crowd that opens its page.</summary>
-internal sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bills, LiveTopics topics)
+internal sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bills, CityPositionQueries cities, LiveTopics topics)
 {
     /// <summary>A position that changes during a hearing is shown within this time.</summary>
     private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(10);
@@ -18,7 +18,14 @@ internal sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bi
     private readonly Memo<(HearingId, long), Task<HearingBackground>> known = new(capacity: 2);
 
     public Task<HearingBackground> Of(HearingId hearing, HearingView view, DateTimeOffset now) =>
-        known.Get(view, (hearing, now.UtcTicks / FreshFor.Ticks), _ => Read(hearing, view));
+        known.Get(view, (hearing, now.UtcTicks / FreshFor.Ticks), _ => ReadWithCities(hearing, view));
+
+    private async Task<HearingBackground> ReadWithCities(HearingId hearing, HearingView view)
+    {
+        var background = await Read(hearing, view);
+        var recorded = await cities.RecordedOn(view.Bills.Select(bill => bill.Bill));
+        return background with { OwnSides = await CitySide.OfCities(recorded, async bill => (await PositionOn(bill)).Value) };
+    }
 
     private async Task<HearingBackground> Read(HearingId hearing, HearingView view)
     {

@@ -39,9 +39,9 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
     public static bool MayCall(Profile profile) => profile.Home is { } city && profile.To(city).HasFlag(ActorKinds.CityOfficial);
 
     /// <summary>"Your Senator Scott Wiener voted no on AB 1, with the league."</summary>
-    public static string InWords(Legislator person, Ballot ballot, Verdict verdict, string bill)
+    public static string InWords(Legislator person, Ballot ballot, Verdict verdict, string bill, string whose)
     {
-        var side = verdict switch { Verdict.With => ", with the league", Verdict.Against => ", against the league", _ => "" };
+        var side = verdict switch { Verdict.With => $", with {whose}", Verdict.Against => $", against {whose}", _ => "" };
         return $"Your {person.TitledName} {ballot.AsVerb()} on {bill}{side}.";
     }
 
@@ -50,12 +50,12 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         ? parts.GetOrAdd((city, MayCall(profile)), static (key, own) => own.Make(key.Item1, key.Item2), this)
         : null;
 
-    /// <summary>Those of the city's legislators who haven't voted on a bill that is on call, if the league asks for a vote on it.</summary>
+    /// <summary>Those of the city's legislators who haven't voted on a bill that is on call, if the city asks for a vote on it.</summary>
     public IEnumerable<Legislator> ToCall(CityId city, BillHeard bill)
     {
         if (!isLive || !IsOnCall(bill))
             return [];
-        if (PositionOn(bill)?.AsksForAye() is null)
+        if (SideOf(city, bill)?.AsksForAye is null)
             return [];
         return background.Legislature.Representing(city).Where(person => votes[person.Id].Contains((bill, Ballot.NotVoting)));
     }
@@ -67,7 +67,7 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
             yield break;
         foreach (var person in background.Legislature.Representing(city))
         {
-            if (BallotOf(person, bill) is { } ballot && PositionOn(bill)?.Judge(ballot, hearing.Day) is { } verdict)
+            if (BallotOf(person, bill) is { } ballot && SideOf(city, bill)?.Judge(ballot, hearing.Day) is { } verdict)
                 yield return (person, ballot, verdict);
         }
     }
@@ -104,7 +104,7 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
     /// <summary>The bill at the top of the page comes first, then those on call, then the file's order.</summary>
     private List<(BillHeard Bill, Legislator Person, OwnVoteLine Line)> StepsFor(CityId city)
     {
-        var bills = view.Bills.Where(bill => PositionOn(bill) is not null).OrderBy(bill => (bill.Bill != featured, !IsOnCall(bill)));
+        var bills = view.Bills.Where(bill => SideOf(city, bill) is not null).OrderBy(bill => (bill.Bill != featured, !IsOnCall(bill)));
         return [.. bills.SelectMany(bill => StepsOn(city, bill), (bill, step) => (bill, step.Person, step.Line)).Take(MaxBills)];
     }
 
@@ -118,7 +118,7 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
 
         foreach (var person in ToCallAhead(city, bill))
         {
-            var vote = PositionOn(bill)!.AsksForAye() is true ? "an aye" : "a no";
+            var vote = SideOf(city, bill)!.AsksForAye is true ? "an aye" : "a no";
             var words = $"Your {person.TitledName} votes on {bill.Number}. Ask for {vote}.";
             yield return (person, new(words, CallTo(person, bill), Announcements(person)));
         }
@@ -127,15 +127,16 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         {
             var label = verdict == Verdict.With ? "Thank" : "Write";
             var step = StepOf(person, bill, $"{verdict}", label, $"/hearings/{hearing}/note/{bill.Bill}#to-{person.Id}");
-            yield return (person, new(InWords(person, ballot, verdict, bill.Number), step, Announcements(person)));
+            var words = InWords(person, ballot, verdict, bill.Number, SideOf(city, bill)!.Whose);
+            yield return (person, new(words, step, Announcements(person)));
         }
     }
 
-    /// <summary>Before the roll, and while it is called by name: those who have yet to vote, if the league asks for a vote.</summary>
+    /// <summary>Before the roll, and while it is called by name: those who have yet to vote, if the city asks for a vote.</summary>
     private IEnumerable<Legislator> ToCallAhead(CityId city, BillHeard bill)
     {
         var isToCome = (isLive || hearing.Day >= Today) && bill.Standing == HearingStatus.Set && !bill.IsFinished();
-        if (!isToCome || IsOnCall(bill) || PositionOn(bill)?.AsksForAye() is null)
+        if (!isToCome || IsOnCall(bill) || SideOf(city, bill)?.AsksForAye is null)
             return [];
         var hasVotes = OpenRoll.Of(bill) is { } roll && roll.Ayes + roll.Noes > 0;
         return from person in background.Legislature.Representing(city)
@@ -159,7 +160,7 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
 
     private static bool IsOnCall(BillHeard bill) => OpenRoll.Of(bill) is { IsOnCall: true };
 
-    private WatchedPosition? PositionOn(BillHeard bill) => background.Positions.GetValueOrDefault(bill.Bill);
+    private CitySide? SideOf(CityId city, BillHeard bill) => background.SideOf(city, bill.Bill);
 
     /// <summary>Null where the votes aren't known by name, or the legislator isn't in the roll.</summary>
     private Ballot? BallotOf(Legislator person, BillHeard bill) =>

@@ -21,12 +21,6 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
         PositionDecider.GetFact(View) is PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league
         && league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
 
-    /// <summary>How a vote of that day stands to it. Null unless it asks for a vote, and had been taken by then.</summary>
-    public Verdict? Judge(Ballot ballot, DateOnly day) =>
-        AsksForAye() is not null && View.InForce is { Words.Position: { } position } taken && California.Day(taken.At) <= day
-            ? VotingRecord.Judge(ballot, position)
-            : null;
-
     /// <summary>"The league opposes it."; empty unless it asks for a vote.</summary>
     public string InWords() => AsksForAye() switch
     {
@@ -40,7 +34,15 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
 /// <summary>What is known of a hearing's bills beside the hearing itself. Row is null for a hearing that no list has.</summary>
 internal sealed record HearingBackground(
     HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions,
-    Legislature Legislature, HearingMembers? Members);
+    Legislature Legislature, HearingMembers? Members)
+{
+    /// <summary>Each is for that city's officials alone.</summary>
+    public FrozenDictionary<(Cities.CityId, BillId), CitySide> OwnSides { get; init; } = [];
+
+    /// <summary>Null if the city has recorded no position, and the league asks for no vote.</summary>
+    public CitySide? SideOf(Cities.CityId city, BillId bill) =>
+        OwnSides.GetValueOrDefault((city, bill)) ?? CitySide.OfLeague(Positions.GetValueOrDefault(bill));
+}
 
 /// <summary>A hearing as every watcher sees it.</summary>
 public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile? UpNow, BillInFile? Next, bool IsLive, bool IsOver)

@@ -1,0 +1,118 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Alerts;
+using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Front;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.CityActions;
+
+/// <summary>Davis has recorded its own position on a bill that the league opposes. Woodland has the same legislator.</summary>
+public sealed class OwnPositionTests : HearingMailHost
+{
+    private const string Legislator = "Assemblymember for District 4";
+    private const string Differs = "\"cityPosition\":\"Support\"";
+
+    private static readonly HearingId Hearing = HearingId.Of(SomeCommittee.Code, Monday);
+
+    private BillId bill;
+    private MemberId mayor;
+
+    [Fact]
+    public async Task The_email_and_the_to_do_speak_for_her_city_and_staff_learn_of_it_only_from_her_call()
+    {
+        await Record(Position.Support);
+        await AskForCalls();
+        using HttpClient davis = await Host.Browser(mayor), staff = await Host.Browser(Staff);
+
+        var mail = Assert.Single(await Sent()).Text;
+        Assert.Contains("Your city’s position: Support. The league’s position: Oppose.", mail, StringComparison.Ordinal);
+        Assert.Contains("Please vote yes.", mail, StringComparison.Ordinal);
+        Assert.All(["vote no", "Ask for a no", "Trees cost"], words => Assert.DoesNotContain(words, mail, StringComparison.Ordinal));
+        var toDo = (await davis.Read("/inbox")).QuerySelector(".queue")!.TextContent;
+        Assert.Contains("Your city’s position: Support.", toDo, StringComparison.Ordinal);
+        Assert.DoesNotContain("Ask for a no", toDo, StringComparison.Ordinal);
+        Assert.Equal(["1", "0", "0", "0", "0"], (await staff.Read($"/alerts/{bill}")).Says(".answers td"));
+        Assert.Contains(Differs, await AskApi(mayor, "alerts"), StringComparison.Ordinal);
+        Assert.DoesNotContain(Differs, await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
+
+        await Do(mayor, AlertId.Of(bill), new AlertCommand.ReportCall(1, new("4"), Heard.Undecided, ""));
+
+        Assert.Equal(["1", "0", "0", "0", "0", "1"], (await staff.Read($"/alerts/{bill}")).Says(".answers td"));
+        Assert.Contains(Differs, await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_neutral_city_is_asked_for_no_call_until_it_takes_the_leagues_position_again()
+    {
+        await Record(Position.Neutral);
+        await AskForCalls();
+        using var davis = await Host.Browser(mayor);
+
+        Assert.DoesNotContain("What to say", Assert.Single(await Sent()).Text, StringComparison.Ordinal);
+        Assert.Empty((await davis.Read($"/alerts/{bill}")).Says(".call"));
+        Assert.Empty((await davis.Read("/inbox")).Says(".queue a.btn[href*='#alert-1']"));
+        Assert.Empty((await davis.Read($"/hearings/{Hearing}")).Says("#own-votes a"));
+
+        await Do(mayor, CityLettersId.Of(new("davis"), bill), new LetterCommand.Rejoin());
+
+        Assert.Equal(["I’m calling as Mayor of Davis about AB 9001. Please vote no.", "Trees cost."],
+            (await davis.Read($"/alerts/{bill}")).Says(".call ol li"));
+    }
+
+    [Fact]
+    public async Task At_the_hearing_each_city_calls_and_thanks_for_its_own_position()
+    {
+        await Record(Position.Support);
+        using var davis = await Host.Browser(mayor);
+        using var woodland = await Host.Browser(await Mayor("Woodland", MailChoices.Usual));
+        Assert.Equal($"Your {Legislator} votes on AB 9001. Ask for an aye.", await Line(davis));
+        Assert.Equal($"Your {Legislator} votes on AB 9001. Ask for a no.", await Line(woodland));
+
+        foreach (var mark in SomeCommittee.Marks(bill, ayes: 9, noes: 2))
+            await Do(Staff, Hearing, mark);
+        await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Passed, 9, 2, "")));
+        await CaughtUp();
+
+        Assert.Equal($"Your {Legislator} voted aye on AB 9001, with your city.", await Line(davis));
+        Assert.Equal($"Your {Legislator} voted aye on AB 9001, against the league.", await Line(woodland));
+        var note = (await davis.Read($"/hearings/{Hearing}/note/{bill}")).QuerySelector("main textarea")!.OuterHtml;
+        Assert.Contains("Thank you for your vote on AB 9001.", note, StringComparison.Ordinal);
+
+        static async Task<string> Line(HttpClient browser) => (await browser.Read($"/hearings/{Hearing}")).Says("#own-votes b").Single();
+    }
+
+    private async Task Record(Position position)
+    {
+        bill = await Bill(9001);
+        mayor = await Mayor("Davis", MailChoices.Usual);
+        foreach (var command in SomeCommittee.Commands)
+            await Host.Do(LegislatureId.California, command);
+        await Do(Staff, PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(Position.Oppose, "", ""), "Existing policy"));
+        await List(Hearing, SomeCommittee.Name, "Upon adjournment", bill);
+        var record = new LetterCommand.StandApart(new(position, "", ""), new(AuthorityKind.Council, new(2025, 1, 21)));
+        await Do(mayor, CityLettersId.Of(new("davis"), bill), record);
+        await Sent();
+    }
+
+    private async Task<string> AskApi(MemberId member, string path)
+    {
+        var token = await Host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", false, TestClock.Now.AddDays(1));
+        using var program = await Host.Browser(null);
+        program.DefaultRequestHeaders.Authorization = new("Bearer", token.Secret);
+        return await program.GetStringAsync($"/api/v1/{path}");
+    }
+
+    private Task AskForCalls()
+    {
+        var asked = new AskedMember(mayor, "") { Calls = [new(new("4"), Legislator)] };
+        return Do(Staff, AlertId.Of(bill), new AlertCommand.Call("Ask for a no.", California.At(Monday, new(23, 0)), ["Davis"], [asked])
+        {
+            Script = new(SomeCommittee.Code, "Assembly Local Government Committee", "Trees cost."),
+        });
+    }
+}
