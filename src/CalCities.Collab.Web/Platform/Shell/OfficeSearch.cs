@@ -224,7 +224,7 @@ internal sealed class OfficeSearch
     /// <summary>A style and those that it is based on. The limit ends a circle.</summary>
     private IEnumerable<string> Lineage(string used)
     {
-        string? next = used;
+        var next = used;
         for (var depth = 0; next is not null && depth < MaxDepth; depth++)
         {
             yield return next;

@@ -119,7 +119,7 @@ public sealed partial class PacketPage
 
     private HiddenParts UnclearedIn(ItemFile file) => uncleared.GetValueOrDefault(file.Key());
 
-    private StoredFileCommand Clearing(string hash) => new StoredFileCommand.ClearForPublic(MeetingId, hash);
+    private StoredFileCommand.ClearForPublic Clearing(string hash) => new(MeetingId, hash);
 
     /// <summary>What was said of a file's hidden parts for members doesn't hold for the public.</summary>
     private async Task MakePublic(FileForms.PublishInput form)
