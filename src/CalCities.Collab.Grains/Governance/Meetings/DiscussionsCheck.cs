@@ -28,8 +28,12 @@ internal sealed class DiscussionsCheck(IEventStore store, IHubDatabase database,
         foreach (var index in Indexes)
         {
             var reached = await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitForIndex(index, head);
-            if (reached.Of(index) < head)
-                return new Outcome.Unknown();
+            if (reached.Of(index) >= head)
+                continue;
+            // Waiting for a list that fails would hold up every policy. The chair can still choose the discussion.
+            if (reached.IsFailing(index))
+                return await delivery.Execute(found: null);
+            return new Outcome.Unknown();
         }
 
         var open = await OpenIn(meeting.Group);
@@ -40,9 +44,14 @@ internal sealed class DiscussionsCheck(IEventStore store, IHubDatabase database,
 
     private async Task<ImmutableArray<OpenDiscussion>> OpenIn(GroupId group)
     {
-        var rows = await database.Read(connection => connection.QueryAsync<(string Thread, string? Bill)>(
-            "select thread, bill from threads_list where group_slug = @slug and closed = 0", new { slug = group.Value }));
-        return [.. rows.Select(row => new OpenDiscussion(new(row.Thread), row.Bill is null ? null : new BillId(row.Bill)))];
+        var rows = await database.Read(connection => connection.QueryAsync<(string Thread, string? Bill, int Readers)>(
+            "select thread, bill, readers from threads_list where group_slug = @slug and closed = 0", new { slug = group.Value }));
+        return
+        [
+            .. from row in rows
+               let bill = row.Bill is null ? (BillId?)null : new BillId(row.Bill)
+               select new OpenDiscussion(new(row.Thread), bill, (Threads.Readers)row.Readers),
+        ];
     }
 
     private async Task<ImmutableArray<DiscussedItem>> EarlierItems(MeetingFact meeting)

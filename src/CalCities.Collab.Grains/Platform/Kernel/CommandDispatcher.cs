@@ -143,6 +143,13 @@ internal sealed class CommandDispatcher(
         if (command.NeedsNext(facts) is { IsEmpty: false } next)
             facts = facts.AddRange(await ReadFacts(actor, next.Except(needs)));
         var delivery = new Delivery<TCommand>(Grain<ICommandedGrain<TCommand>>(to), to, id, command, actor, facts);
+        foreach (var veto in checks.OfType<ICommandVeto<TCommand>>())
+        {
+            // The decider's own answer comes first, so that a veto tells nothing to someone who may not send the command.
+            if (await veto.Validate(delivery) is { } refusal)
+                return await delivery.Validate() ?? new Outcome.Refused(refusal);
+        }
+
         if (checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(check => check.Takes(command)) is { } check)
             return await check.Deliver(delivery);
         if (actor is Actor.Person { Profile.Body: not null } person && command.Joins(to, (own ?? await Ask(to)).Fact) is { } topic)

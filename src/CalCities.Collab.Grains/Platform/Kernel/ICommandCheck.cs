@@ -14,6 +14,12 @@ internal interface ICommandCheck<TCommand> : ICommandCheck
     Task<Outcome> Deliver(Delivery<TCommand> delivery);
 }
 
+/// <summary>Refuses a command for what its decider can't know. Each veto is asked, before the one check that delivers.</summary>
+internal interface ICommandVeto<TCommand> : ICommandCheck
+{
+    Task<Refusal?> Validate(Delivery<TCommand> delivery);
+}
+
 /// <summary>A command that the dispatcher has let in, on its way to its grain.</summary>
 internal sealed record Delivery<TCommand>(
     ICommandedGrain<TCommand> Grain, StreamId To, CommandId Id, TCommand Command, Actor Actor, ImmutableArray<KnownFact> Facts)

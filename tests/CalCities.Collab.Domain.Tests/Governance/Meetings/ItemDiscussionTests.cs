@@ -30,6 +30,15 @@ public sealed class ItemDiscussionTests
     }
 
     [Fact]
+    public void A_question_to_all_members_is_recorded_only_when_someone_writes_the_item()
+    {
+        var asked = Posted.Knowing(Posted.Stream, new DiscussionsFact([new(Side, Sb54, Readers.AllMembers)], []));
+
+        asked.When(new FindDiscussions(Item: null), By.Rule).ThenNothing();
+        asked.When(new FindDiscussions(Item: 4), By.Rule).ThenRecorded(new MeetingEvent.DiscussionSet(4, Side));
+    }
+
+    [Fact]
     public void A_recorded_discussion_is_never_replaced_by_the_hub()
     {
         Find(OnMain, Side).ThenNothing();

@@ -58,6 +58,19 @@ public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared)
     }
 
     [Fact]
+    public async Task An_items_discussion_is_closed_as_a_duplicate_only_once_the_item_has_another()
+    {
+        var duplicate = new ThreadCommand.CloseAsDuplicate(Side);
+        await Hub.CaughtUp();
+
+        var refused = await Hub.Door.Execute(chair, Main, CommandId.New(), (ThreadCommand)duplicate);
+        await Act(chair, June, new MeetingCommand.SetDiscussion(1, Side, Replaces: Main));
+        await Act(chair, Main, duplicate);
+
+        Assert.Equal(new Outcome.Refused(DiscussionRefusals.BelongsToItem), refused);
+    }
+
+    [Fact]
     public async Task The_chair_changes_the_discussion_and_a_half_written_post_still_goes_to_the_private_one()
     {
         await CallFirstItem();

@@ -21,5 +21,8 @@ public static class DiscussionRefusals
     public static readonly Refusal DiscussionChosenMeanwhile = new("DiscussionChosenMeanwhile",
         "The item’s discussion changed while you were choosing. Check which it is now. To replace it, press the button again.");
 
+    public static readonly Refusal BelongsToItem = new("BelongsToItem",
+        "This is the discussion of an item on an agenda. First have a chair or league staff choose another one for that item.");
+
     public static readonly Refusal BadPress = new("BadPress", "This address is incomplete. Select the bills again.");
 }

@@ -35,7 +35,7 @@ internal static class DiscussionRules
         [
             .. from item in plan.Items
                where (c.Item is null || c.Item == item.Item) && plan.DiscussionOf(item.Item) is null
-               let thread = ItemDiscussions.Find(MeetingId.Of(context.To), plan, item, found)
+               let thread = ItemDiscussions.Find(MeetingId.Of(context.To), plan, item, found, isBeingWritten: c.Item is not null)
                where thread is not null
                select new MeetingEvent.DiscussionSet(item.Item, thread),
         ]);

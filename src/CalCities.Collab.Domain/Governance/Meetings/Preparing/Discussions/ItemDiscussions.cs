@@ -7,7 +7,7 @@ namespace CalCities.Collab.Meetings;
 public sealed record DiscussedItem(AgendaItem Item, ThreadId Thread);
 
 /// <summary>One of a group's open discussions.</summary>
-public sealed record OpenDiscussion(ThreadId Thread, BillId? Bill);
+public sealed record OpenDiscussion(ThreadId Thread, BillId? Bill, Readers Readers = Readers.GroupOnly);
 
 /// <summary>
 /// What the dispatcher found for items without a discussion: the group's open ones, and the items of its earlier meetings as they
@@ -30,9 +30,12 @@ public static class ItemDiscussions
     /// The open discussion that the record already ties to the item, or else the group's only one on its bill. Null if there is none,
     /// and if there are several: the chair then chooses.
     /// </summary>
-    public static ThreadId? Find(MeetingId meeting, MeetingPlan plan, AgendaItem item, DiscussionsFact found)
+    /// <param name="isBeingWritten">
+    /// Someone is adding or changing the item. Later, a discussion for all members may be a side question that a member has asked since.
+    /// </param>
+    public static ThreadId? Find(MeetingId meeting, MeetingPlan plan, AgendaItem item, DiscussionsFact found, bool isBeingWritten)
     {
-        var onBill = found.Open.Where(open => open.Bill is not null && open.Bill == item.Text.Bill).Select(open => open.Thread).ToList();
+        var onBill = found.Open.Where(open => open.Bill is not null && open.Bill == item.Text.Bill).ToList();
         var carried = from earlier in found.Earlier
                       where earlier.Item.Text.Bill == item.Text.Bill
                       where earlier.Item.Sources().Any(source => item.Sources().Contains(source))
@@ -41,7 +44,7 @@ public static class ItemDiscussions
         [
             .. carried.Take(1),
             .. item.Text.Motions().Select(motion => motion.Thread),
-            .. plan.Absences.Discussions.Where(onBill.Contains),
+            .. plan.Absences.Discussions.Where(asked => onBill.Exists(open => open.Thread == asked)),
             new AgendaPlace(meeting, item.Item).NewThread(plan.Group, number: 1),
         ];
         foreach (var thread in tied)
@@ -50,7 +53,9 @@ public static class ItemDiscussions
                 return thread;
         }
 
-        return onBill is [var only] ? only : null;
+        if (onBill is not [var only])
+            return null;
+        return isBeingWritten || only.Readers == Readers.GroupOnly ? only.Thread : null;
     }
 
     /// <summary>A discussion of one bill is never that of an item on another.</summary>

@@ -176,7 +176,8 @@ public sealed partial class PutOnAgendaPage
             var text = new ItemText(ItemKind.Action, title, id, Recommends: null, []) { PublishesAdvice = publishes };
             var item = plan.Items.FirstOrDefault(known => known.Text.Bill == id) ?? new AgendaItem(0, text, bill.Number.ToString());
             var own = DerivedThreadId.Of($"{begun.Press}/{id}", plan.Group, number: 1);
-            var thread = plan.DiscussionOf(item.Item) ?? ItemDiscussions.Find(begun.Meeting, plan, item, await StillOpen(open, id)) ?? own;
+            var found = ItemDiscussions.Find(begun.Meeting, plan, item, await StillOpen(open, id), isBeingWritten: true);
+            var thread = plan.DiscussionOf(item.Item) ?? found ?? own;
             if (await Grains.FactOf(own) is not null)
                 thread = own;
             else if (thread == own && await Open(own, plan.Group, item) is { } refusal)
@@ -194,7 +195,7 @@ public sealed partial class PutOnAgendaPage
         foreach (var row in listed.Where(row => row.Bill == bill))
         {
             if (await Grains.FactOf(row.Thread) is { IsRemoved: false })
-                open.Add(new(row.Thread, bill));
+                open.Add(new(row.Thread, bill, row.Readers));
         }
 
         return new([.. open], Earlier: []);
