@@ -43,6 +43,8 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
 
     public ImmutableArray<StrawPoll> Polls { get; init; } = [];
 
+    public StanceStatements Statements { get; init; } = StanceStatements.None;
+
     public ImmutableArray<Submission> Submissions { get; init; } = [];
 
     public MemberId OpenedBy { get; init; }
@@ -83,6 +85,9 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
     public int Number { get; init; }
 
     public bool IsQuestion { get; init; }
+
+    /// <summary>The stance that it is marked with now.</summary>
+    public required MemberStance Marked { get; init; }
 
     /// <summary>The post that is marked as the answer to this question.</summary>
     public PostId? Answer { get; init; }

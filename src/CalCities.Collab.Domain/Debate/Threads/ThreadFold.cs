@@ -35,6 +35,7 @@ internal static class ThreadFold
         if (book.MayWiden && happened is not ThreadEvent.Retitled)
             book = book with { MayWiden = false };
         book = ChoiceRules.After(book, recorded);
+        book = WithStanceAfter(book, happened, by);
         return happened switch
         {
             ThreadEvent.Posted e => book with { Posts = book.Posts.Add(e.Post.Value, NewEntry(e, by, book.Posts.Count + 1)) },
@@ -78,6 +79,30 @@ internal static class ThreadFold
         };
     }
 
+    private static ThreadBook WithStanceAfter(ThreadBook book, ThreadEvent happened, MemberId by)
+    {
+        var before = book.Statements;
+        var member = happened switch
+        {
+            ThreadEvent.Edited e => book.Posts[e.Post.Value].Author,
+            ThreadEvent.Withdrawn e => book.Posts[e.Post.Value].Author,
+            _ => by,
+        };
+        var now = happened switch
+        {
+            ThreadEvent.Posted e => before.With(member, new(e.Stance, e.By, e.Post)),
+            ThreadEvent.Edited { Stance: { } stance } e when book.Posts[e.Post.Value].Marked is var marked && marked.Stance != stance =>
+                before.With(member, marked with { Stance = stance }),
+            ThreadEvent.Withdrawn e => before.WithoutPost(member, e.Post),
+            ThreadEvent.StanceSet { Stance: Stance.None } => before.Without(member),
+            ThreadEvent.StanceSet e => before.With(member, new(e.Stance, e.By, Post: null)),
+            _ => before,
+        };
+        if (ReferenceEquals(now, before))
+            return book;
+        return book with { Statements = now, Polls = now.LapseConditions(before, member, book.Polls) };
+    }
+
     private static Entry NewEntry(ThreadEvent.Posted e, MemberId author, int number)
     {
         ImmutableArray<string> files = [.. (e.Attachments ?? []).Select(file => file.Hash)];
@@ -86,6 +111,7 @@ internal static class ThreadFold
             Mentions = e.Mentions,
             Number = number,
             IsQuestion = e.Stance == Stance.Question,
+            Marked = new(e.Stance, e.By, e.Post),
             Attachments = files,
             AllAttachments = files,
         };
@@ -95,6 +121,7 @@ internal static class ThreadFold
     {
         Lengths = post.Lengths.Add(e.Body.Length),
         Mentions = e.Mentions,
+        Marked = post.Marked with { Stance = e.Stance ?? post.Marked.Stance },
         Agreed = NoIds,
         AgreedEarlier = post.AgreedEarlier.Union(post.Agreed),
     };

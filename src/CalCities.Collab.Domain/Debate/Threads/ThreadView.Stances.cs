@@ -10,8 +10,7 @@ public sealed partial record ThreadView
     public ImmutableSortedDictionary<string, MemberStance> Stances { get; private init; } =
         ImmutableSortedDictionary.Create<string, MemberStance>(StringComparer.Ordinal);
 
-    /// <summary>The stances that each member has stated and not taken back, oldest first.</summary>
-    private ImmutableDictionary<MemberId, ImmutableList<MemberStance>> Statements { get; init; } = [];
+    private StanceStatements Statements { get; init; } = StanceStatements.None;
 
     /// <summary>How many members hold a stance now.</summary>
     public int Count(Stance stance) => Stances.Values.Count(held => held.Stance == stance);
@@ -24,36 +23,29 @@ public sealed partial record ThreadView
     public Stance StanceForPostBy(Viewer writer) =>
         Head is { } head && ThreadRights.MayTakeStance(writer.Profile, head.Group) ? StanceOf(writer.Member) : Stance.None;
 
-    private ThreadView WithStance(MemberId member, MemberStance stated) =>
-        stated.Stance == Stance.None ? this : WithStatements(member, Statements.GetValueOrDefault(member, []).Add(stated));
+    private ThreadView WithStance(MemberId member, MemberStance stated) => WithStatements(member, Statements.With(member, stated));
 
-    private ThreadView WithoutStanceOf(PostView post) => post.Stance == Stance.None
-        ? this
-        : WithStatements(post.Author, Statements.GetValueOrDefault(post.Author, []).RemoveAll(stated => stated.Post == post.Id));
+    private ThreadView WithoutStanceOf(PostView post) => WithStatements(post.Author, Statements.WithoutPost(post.Author, post.Id));
 
-    /// <summary>A corrected stance is its author's latest, and no change of sides.</summary>
     private ThreadView WithStanceAfter(ThreadEvent.Edited e)
     {
         var post = Find(e.Post)!;
         if (e.Stance is not { } stance || stance == post.Stance)
             return this;
-        return WithoutStanceOf(post).WithStance(post.Author, new(stance, post.By, post.Id));
+        return WithStance(post.Author, new(stance, post.By, post.Id));
     }
 
-    private ThreadView WithStatements(MemberId member, ImmutableList<MemberStance> stated)
+    private ThreadView WithStatements(MemberId member, StanceStatements now)
     {
-        var latest = stated.FindLast(IsSide) ?? stated.LastOrDefault();
-        var held = latest is null ? null : latest with { First = (stated.Find(IsSide) ?? latest).Stance };
-        var becomesOpponent = held?.Stance == Stance.Against && StanceOf(member) != Stance.Against;
+        if (ReferenceEquals(now, Statements))
+            return this;
+        var held = now.HeldBy(member);
         return this with
         {
-            // What she needed before says nothing of what would win her over as an opponent.
-            Polls = becomesOpponent ? StrawPoll.WithoutConditionsOf(Polls, member) : Polls,
-            Statements = Statements.SetItem(member, stated),
+            Polls = now.LapseConditions(Statements, member, Polls),
+            Statements = now,
             Stances = held is null ? Stances.Remove(member.Value) : Stances.SetItem(member.Value, held),
         };
-
-        static bool IsSide(MemberStance one) => one.Stance != Stance.Question;
     }
 }
 

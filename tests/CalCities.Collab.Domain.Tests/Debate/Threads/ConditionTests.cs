@@ -57,8 +57,23 @@ public sealed class ConditionTests
         Assert.Equal(3, Count(joined.After(Author, Says("again", Stance.Against))).WouldSupport);
         Assert.Equal([1, 1, 1], Count(opposed.After(Author, new NameCondition("Fund it"))).All.Select(one => one.NeededBy.Length));
 
-        static Post Says(string id, Stance stance) => new(new(id), null, null, stance, "Words.", []);
+        var second = Count(opposed).All[1].Text;
+        Assert.Equal([1, 2], Count(opposed.After(Author, new NameCondition(second))).All.Select(one => one.NeededBy.Length).Order());
+        Assert.Equal(2, Count(opposed.After(Author, new NameCondition(second))).All.Single(one => one.Text == second).NeededBy.Length);
     }
+
+    [Fact]
+    public void Correcting_the_stance_of_a_post_keeps_the_conditions_of_a_former_opponent()
+    {
+        var before = Named.After(Author, new SetStance(Stance.Against)).After(Author, new AnswerPoll(1, [0]))
+            .After(Author, Says("changed", Stance.For));
+
+        var corrected = before.After(Author, new Edit(new("changed"), "Words.", []) { Stance = Stance.IfAmended });
+
+        Assert.Equal([2, 1], Count(corrected).All.Select(condition => condition.NeededBy.Length));
+    }
+
+    private static Post Says(string id, Stance stance) => new(new(id), null, null, stance, "Words.", []);
 
     [Fact]
     public void The_count_agrees_with_one_by_brute_force() =>

@@ -36,9 +36,7 @@ internal static class StrawPollRules
         if (right.Validate(by.Profile.To(book.About.Group)) is { } forbidden)
             return forbidden;
         ImmutableArray<int> picks = c.Picks.IsDefault ? [] : [.. c.Picks.Distinct().Order()];
-        // Her conditions lapse when she changes to Oppose, so the same ones again can be news.
-        var mayHaveLapsed = poll.Kind == PollKind.Conditions && !picks.IsEmpty;
-        if (picks.SequenceEqual(asked.PicksOf(by.Member)) && !mayHaveLapsed)
+        if (picks.SequenceEqual(asked.PicksOf(by.Member)))
             return Decision<ThreadEvent>.Accept();
         if (poll.IsOpen is not true)
             return ProposalRefusals.PollClosed;
