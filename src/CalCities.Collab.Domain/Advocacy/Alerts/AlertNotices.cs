@@ -14,7 +14,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 
     public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 4;
+    public static int Version => 5;
 
     public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
@@ -48,10 +48,17 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
     private static Notice NoticeOf(SubjectId subject, string number, Alert alert) =>
         new(Called, subject, number, alert.Subject ?? UsualSubject(number, alert.Request.Kind), $"/alerts/{alert.Request.Bill}")
         {
-            Excerpt = Notice.Shorten(PlainText.Line(Alert.InWords(alert.Due, alert.Ask))),
+            Excerpt = ExcerptOf(alert),
             Key = DeadlineKeyOf(alert),
             Due = alert.Due,
         };
+
+    /// <summary>A caller's city may have its own position, so what to say is left to her script.</summary>
+    private static string ExcerptOf(Alert alert)
+    {
+        var ask = alert.Script is null ? alert.Ask : "Open it to see what to say.";
+        return Notice.Shorten(PlainText.Line(Alert.InWords(alert.Due, ask)));
+    }
 
     private static NoticeAction[] Call(SubjectId subject, string number, Alert alert)
     {

@@ -65,7 +65,7 @@ internal sealed class RecordExport(
                 await foreach (var kept in Theirs(stream))
                 {
                     events++;
-                    WriteEvent(json, thread?.Redacted(kept) ?? kept, told, thread?.Covering(kept.Recorded.Event));
+                    WriteEvent(json, thread?.Redacted(kept) ?? whose.Redacted(kept), told, thread?.Covering(kept.Recorded.Event));
                     await json.FlushAsync(cancel);
                 }
             }

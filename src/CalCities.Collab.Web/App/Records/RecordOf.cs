@@ -1,3 +1,4 @@
+using CalCities.Collab.Alerts;
 using CalCities.Collab.Applications;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Briefings;
@@ -51,6 +52,19 @@ internal sealed class RecordOf
 
     public Task<ImmutableArray<StreamId>> Streams(RecordQueries records, CancellationToken cancel) =>
         member is { } person ? records.StreamsOf(person, cancel) : records.StreamsOf(city!.Value, cancel);
+
+    /// <summary>A call or meeting records the position that its city spoke for, which is no more public than a draft.</summary>
+    public KeptEvent Redacted(KeptEvent kept)
+    {
+        if (withDrafts)
+            return kept;
+        return kept.Recorded.Event switch
+        {
+            AlertEvent.CallReported { Own: not null } e => kept.With(e with { Own = null }),
+            AlertEvent.Answered { Own: not null, Done: not AlertAnswer.LetterSent } e => kept.With(e with { Own = null }),
+            _ => kept,
+        };
+    }
 
     /// <summary>Judges a stream's events one after the other.</summary>
     public Judge Begin() => new(this);
