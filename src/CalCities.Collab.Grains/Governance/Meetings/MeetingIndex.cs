@@ -89,6 +89,12 @@ internal sealed class MeetingIndex : IIndex
                 Seat(id, new(e.Seat, null), batch);
                 return;
             case MeetingEvent.RollRevised e:
+                foreach (var (from, to) in e.Renamed ?? [])
+                {
+                    batch.Run("update meeting_present set seat = @to where meeting = @id and seat = @from",
+                        new { id, from = from.Value, to = to.Value });
+                }
+
                 foreach (var seat in e.Vacated.Concat(e.Emptied))
                     Seat(id, new(seat, null), batch);
                 return;

@@ -102,7 +102,7 @@ internal sealed class HoldingsReader(
         if (seat is not { Role: Role.Delegate, By.IsCity: true })
             yield break;
         yield return others.Exists(other => other.By == seat.By)
-            ? "An alternate can cast the city’s vote in the General Assembly. The city’s clerk is told."
+            ? "An alternate can cast the city’s vote in meetings of the General Assembly. The city’s clerk is told."
             : "The city has no alternate, so it has no vote in the General Assembly until it names a delegate. The city’s clerk is told.";
     }
 

@@ -42,7 +42,12 @@ public abstract partial record MeetingEvent
     [Kind("meetings.roll-revised.v1")]
     public sealed record RollRevised(
         ImmutableArray<MemberId> Vacated, ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Emptied,
-        ImmutableArray<MemberId> Alternates, int Vacancies) : MeetingEvent;
+        ImmutableArray<MemberId> Alternates, int Vacancies) : MeetingEvent
+    {
+        /// <summary>Cities' seats that have another holder now, and in which the same person goes on sitting.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<RenamedSeat>? Renamed { get; init; }
+    }
 
     [Kind("meetings.adjourned.v1")]
     public sealed record Adjourned(Byline By) : MeetingEvent

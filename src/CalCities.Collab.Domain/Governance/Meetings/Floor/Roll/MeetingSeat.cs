@@ -17,6 +17,9 @@ public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, Immutab
         && Alternates.SequenceEqual(other.Alternates);
 }
 
+/// <summary>A city's seat is known by its delegate, or without one by an alternate.</summary>
+public sealed record RenamedSeat(MemberId From, MemberId To);
+
 /// <summary>A seat on the roll, who sits in it, and how they are named.</summary>
 public sealed record MeetingSeat(RollSeat Seat, Attendance Attendance, bool IsRemote, MemberId? Occupant, Byline? Name)
 {

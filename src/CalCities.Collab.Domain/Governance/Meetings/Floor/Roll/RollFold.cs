@@ -61,6 +61,9 @@ internal static class RollFold
             roll = roll.With(known with { Seat = seat }) with { Vacated = roll.Vacated.Remove(seat.Holder.Value) };
         }
 
+        foreach (var (from, to) in e.Renamed ?? [])
+            roll = roll.With(before.Find(from)! with { Seat = roll.Find(to)!.Seat });
+
         return roll;
     }
 

@@ -46,6 +46,17 @@ internal static class RollRules
         var emptied = from seat in now.Seats
                       where roll.Find(seat.Holder) is { IsOccupied: true, Occupant: { } sits } && !now.Names(sits, seat)
                       select seat.Holder;
-        return new MeetingEvent.RollRevised(vacated, changed, [.. emptied], now.Alternates, now.Vacancies);
+        ImmutableArray<RenamedSeat> renamed =
+        [
+            .. from before in vacated.Select(holder => roll.Find(holder)!)
+               where before is { IsOccupied: true, Seat.By.IsCity: true }
+               from seat in changed
+               where seat.By == before.Seat.By && roll.Find(seat.Holder) is null && now.Names(before.Occupant!.Value, seat)
+               select new RenamedSeat(before.Holder, seat.Holder),
+        ];
+        return new MeetingEvent.RollRevised(vacated, changed, [.. emptied], now.Alternates, now.Vacancies)
+        {
+            Renamed = renamed.IsEmpty ? null : renamed,
+        };
     }
 }

@@ -218,7 +218,8 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         if (e is { Vacated: [], Emptied: [] } && e.Vacancies == roll.Vacancies && Session.Roll.Seats.Count == roll.Seats.Count
             && e.Seats.Any(now => roll.Find(now.Holder)?.Seat is { } was && (was.Role, was.IsSecretary) != (now.Role, now.IsSecretary)))
             return OfficersChanged;
-        var gone = e.Vacated.Concat(e.Emptied).Select(seat => roll.Find(seat)!.Called).OfType<string>();
+        var stillSitting = (e.Renamed ?? []).Select(seat => seat.From);
+        var gone = e.Vacated.Concat(e.Emptied).Except(stillSitting).Select(seat => roll.Find(seat)!.Called).OfType<string>();
         return $"The roster changed: {string.Concat(gone.Select(name => $"{name} no longer sits; "))}"
             + $"{Session.Roll.Seats.Count} seats filled, {e.Vacancies} vacant, quorum {Session.QuorumNeeded}";
     }
