@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace CalCities.Collab.SignIn;
 
 /// <summary>The way in that all ways to sign in end at: a session of the member's, the cookie that holds its pass, and a line in the audit.</summary>
-internal sealed class Entrance(IGrainFactory grains, IAudit audit, AccountDirectory accounts, TimeProvider clock)
+internal sealed class Entrance(IGrainFactory grains, IAudit audit, AccountDirectory accounts, SignInLimits limits, TimeProvider clock)
 {
     /// <summary>As a clerk's code lets in: a meeting's day, and no longer.</summary>
     public static readonly TimeSpan ClerkCodeLasts = TimeSpan.FromHours(12);
@@ -34,6 +34,7 @@ internal sealed class Entrance(IGrainFactory grains, IAudit audit, AccountDirect
         var device = Device.Of(http.Request);
         var credential = await grains.GetGrain<IAccessGrain>(member.Value).Begin(device, by, until, meeting);
         await accounts.NoteSignedIn(member, clock.GetUtcNow());
+        limits.NoteSignIn(http.Connection.RemoteIpAddress);
         await audit.Note(member.Value, "signed in", $"by {by}, {device}");
         return new AuthenticationTicket(SignedIn.Principal(new Caller(member, credential), profile.DisplayName), new AuthenticationProperties { IsPersistent = true, ExpiresUtc = until }, "");
     }

@@ -14,9 +14,9 @@ namespace CalCities.Collab.SignIn;
 /// </summary>
 internal sealed class LinkRequests(
     IAccountBook book, IGrainFactory grains, IOutbox outbox, IAudit audit, DiscreetNotices discreet, UnusedLinks unused,
-    TimeProvider clock, ILogger<LinkRequests> logger) : BackgroundService
+    SignInLimits limits, TimeProvider clock, ILogger<LinkRequests> logger) : BackgroundService
 {
-    /// <summary>While links are short, one network address gets so many requests a day, and the rest is left for other people.</summary>
+    /// <summary>While links are short, a network from which no member has signed in gets so many requests a day.</summary>
     public const int ShortSupplyPerNetwork = 10;
 
     /// <summary>A minute's work; a flood fills it and no more.</summary>
@@ -89,6 +89,8 @@ internal sealed class LinkRequests(
     {
         if (supply is not LinkSupply.Short)
             return supply is LinkSupply.Plenty;
+        if (limits.HasMembers(network))
+            return true;
         using var lease = networks.AttemptAcquire(network);
         return lease.IsAcquired;
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 
 namespace CalCities.Collab.SignIn;
@@ -16,6 +17,20 @@ internal sealed class SignInLimits(TimeProvider clock)
 
     private readonly KeyedBuckets<(string Account, IPAddress Address)> pairs = new(clock);
     private readonly KeyedBuckets<IPAddress> addresses = new(clock);
+
+    /// <summary>When a member last signed in from each network, for a day.</summary>
+    private readonly ConcurrentDictionary<IPAddress, DateTimeOffset> signIns = new();
+
+    public void NoteSignIn(IPAddress? from)
+    {
+        var now = clock.GetUtcNow();
+        signIns[Network(from)] = now;
+        foreach (var old in signIns.Where(signIn => signIn.Value < now.AddDays(-1)))
+            signIns.TryRemove(old);
+    }
+
+    /// <summary>Whether a member has signed in from this network within a day, as in a meeting room.</summary>
+    public bool HasMembers(IPAddress network) => signIns.GetValueOrDefault(network) > clock.GetUtcNow().AddDays(-1);
 
     /// <summary>Takes one try of an account (an e-mail address, a passkey's id) from a network address.</summary>
     public bool TryTake(string account, IPAddress? from) =>

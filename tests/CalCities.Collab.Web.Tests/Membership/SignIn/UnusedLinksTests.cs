@@ -52,5 +52,38 @@ public sealed class UnusedLinksTests
             .Ask(AddressOf(member), "http://localhost", "/", new IPAddress([127, 0, 0, network]));
     }
 
+    [Fact]
+    public async Task While_links_are_short_a_room_gets_more_than_ten_once_one_of_its_members_has_signed_in()
+    {
+        await using var server = new MailServer();
+        await using var host = await WholeHost.Start(["--Mail:PerDay=60", .. server.Settings.Select(one => $"--{one.Key}={one.Value}")]);
+        for (var n = 0; n < 7; n++)
+        {
+            var member = await host.Join($"analyst-{n}", "Analyst", null, Duty.Staff);
+            await host.Services.GetRequiredService<IAccountBook>().Save([(member, AddressOf(n))], Cancel);
+        }
+
+        using var room = await host.Browser(null);
+        for (var request = 0; request < 4 * 4; request++)
+            AskElsewhere(request % 4);
+        await AskInRoom(AddressOf(4));
+        for (var typo = 0; typo < LinkRequests.ShortSupplyPerNetwork; typo++)
+            await AskInRoom($"typo-{typo}@league.example");
+        AskElsewhere(5);
+        await server.NextTo(AddressOf(5));
+
+        var link = server.Offered.Single(mail => mail.To.Contains(AddressOf(4))).Link("/signin/link/").PathAndQuery;
+        using var pressed = await room.Submit(link, "/signin/link", ("token", link.Split('/')[^1]));
+        using var neighbor = await host.Browser(null);
+        using var asked = await neighbor.Submit("/signin", "/signin/mail", ("email", AddressOf(6)));
+
+        Assert.Contains("Keep this email", (await server.NextTo(AddressOf(6))).Text, StringComparison.Ordinal);
+
+        async Task AskInRoom(string email) => (await room.Submit("/signin", "/signin/mail", ("email", email))).Dispose();
+
+        void AskElsewhere(int member) => host.Services.GetRequiredService<LinkRequests>()
+            .Ask(AddressOf(member), "http://localhost", "/", new IPAddress([127, 0, 0, 2]));
+    }
+
     private static string AddressOf(int member) => $"analyst-{member}@league.example";
 }
