@@ -57,6 +57,20 @@ public sealed partial class PacketTests
     }
 
     [Fact]
+    public async Task An_earlier_release_s_PDF_with_a_comment_is_asked_about_before_it_is_public()
+    {
+        var noted = SomePdfs.Of(_ => ["/Annots [<</Subtype /Text /Contents (Hold out) /Rect [0 0 9 9]>>]"]);
+        await AttachUnchecked("Memo", FileFormat.Pdf, noted, isPublic: false);
+
+        var asked = await chairs.Press(await chairs.Read($"/meetings/{June}/packet"), "Make public: Memo");
+        Assert.Contains("It has comments or attached files", Assert.Single(asked.Errors()), StringComparison.Ordinal);
+        await chairs.Press(asked, "Make public: Memo", ("keeps", "on"));
+        await Act(chair, June, new MeetingCommand.PostAgenda());
+
+        Assert.Equal(noted, await Bytes(anyone, AddressOf(noted)));
+    }
+
+    [Fact]
     public async Task The_public_gets_an_earlier_release_s_speaker_notes_only_after_the_chair_has_looked()
     {
         const string Waiting = "The public can’t download a posted file";

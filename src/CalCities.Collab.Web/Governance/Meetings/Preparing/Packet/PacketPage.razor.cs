@@ -125,7 +125,13 @@ public sealed partial class PacketPage
     private async Task MakePublic(FileForms.PublishInput form)
     {
         var file = Plan.Find(form.Item)?.Text.AllFiles().FirstOrDefault(one => one.Has(form.Hash));
-        var hidden = file is null ? HiddenParts.None : UnclearedIn(file);
+        var hidden = HiddenParts.None;
+        if (file is not null)
+        {
+            hidden = await Files.SearchUncleared(Topics, MeetingId, file, Http.RequestAborted);
+            uncleared[file.Key()] = hidden;
+        }
+
         if (hidden != HiddenParts.None && !form.Keeps)
         {
             RefuseField(nameof(form.Keeps), $"It has {hidden.InWords()}. Replace it with a clean copy, or check this box.");
