@@ -27,6 +27,8 @@ public sealed partial record ThreadView
 
     private ThreadView WithoutStanceOf(PostView post) => WithStatements(post.Author, Statements.WithoutPost(post.Author, post.Id));
 
+    private ThreadView WithoutStances(MemberId member) => WithStatements(member, Statements.Without(member));
+
     private ThreadView WithStanceAfter(ThreadEvent.Edited e)
     {
         var post = Find(e.Post)!;

@@ -116,7 +116,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Edited e => view.WithStanceAfter(e).With(e.Post, post => post.Edited(e, recorded.Time)),
             ThreadEvent.Withdrawn e => view.WithoutStanceOf(view.Find(e.Post)!)
                 .With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new(post.By, recorded.Time, null) }),
-            ThreadEvent.StanceSet { Stance: Stance.None } => view.WithStatements(Author(recorded), view.Statements.Without(Author(recorded))),
+            ThreadEvent.StanceSet { Stance: Stance.None } => view.WithoutStances(Author(recorded)),
             ThreadEvent.StanceSet e => view.WithStance(Author(recorded), new(e.Stance, e.By, null)),
             ThreadEvent.AttachmentRemoved e =>
                 view.With(e.Post, post => post with { RemovedAttachments = post.RemovedAttachments.Add(e.Hash) }),

@@ -57,9 +57,8 @@ public sealed class ConditionTests
         Assert.Equal(3, Count(joined.After(Author, Says("again", Stance.Against))).WouldSupport);
         Assert.Equal([1, 1, 1], Count(opposed.After(Author, new NameCondition("Fund it"))).All.Select(one => one.NeededBy.Length));
 
-        var second = Count(opposed).All[1].Text;
-        Assert.Equal([1, 2], Count(opposed.After(Author, new NameCondition(second))).All.Select(one => one.NeededBy.Length).Order());
-        Assert.Equal(2, Count(opposed.After(Author, new NameCondition(second))).All.Single(one => one.Text == second).NeededBy.Length);
+        var typed = opposed.After(Author, new NameCondition(Count(opposed).All.Single(one => one.Choice == 1).Text));
+        Assert.Equal([1, 2], Count(typed).All.OrderBy(one => one.Choice).Select(one => one.NeededBy.Length));
     }
 
     [Fact]

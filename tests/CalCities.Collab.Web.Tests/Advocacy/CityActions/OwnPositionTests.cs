@@ -47,6 +47,23 @@ public sealed class OwnPositionTests : HearingMailHost
     }
 
     [Fact]
+    public async Task The_league_clerks_copy_of_a_call_leaves_out_a_position_that_no_letter_has_sent()
+    {
+        await Record(Position.Support);
+        await AskForCalls();
+        await Do(mayor, AlertId.Of(bill), new AlertCommand.ReportCall(1, new("4"), Heard.Undecided, ""));
+        using var davis = await Host.Browser(mayor);
+        using var clerk = await Host.Browser(await Host.Join("league-clerk", "Clerk", null, Duty.Clerk));
+
+        var hers = (await Records.RecordFiles.Download(davis, "/me/record"))["events.json"];
+        var clerks = (await Records.RecordFiles.Download(clerk, "/cities/davis/record"))["events.json"];
+
+        Assert.Contains("\"own\"", hers, StringComparison.Ordinal);
+        Assert.Contains("alerts.call-reported.v1", clerks, StringComparison.Ordinal);
+        Assert.DoesNotContain("\"own\"", clerks, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_neutral_city_is_asked_for_no_call_until_it_takes_the_leagues_position_again()
     {
         await Record(Position.Neutral);

@@ -60,10 +60,10 @@ public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared)
     [Fact]
     public async Task An_items_discussion_is_closed_as_a_duplicate_only_once_the_item_has_another()
     {
-        var duplicate = new ThreadCommand.CloseAsDuplicate(Side);
+        ThreadCommand duplicate = new ThreadCommand.CloseAsDuplicate(Side);
         await Hub.CaughtUp();
 
-        var refused = await Hub.Door.Execute(chair, Main, CommandId.New(), (ThreadCommand)duplicate);
+        var refused = await Hub.Dispatcher.Execute(Caller.InProcess(chair), Main, new(Own["duplicate"]), duplicate);
         await Act(chair, June, new MeetingCommand.SetDiscussion(1, Side, Replaces: Main));
         await Act(chair, Main, duplicate);
 

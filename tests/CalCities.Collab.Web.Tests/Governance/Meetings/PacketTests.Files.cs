@@ -98,10 +98,10 @@ public sealed partial class PacketTests
     }
 
     /// <summary>A public file on item 2, stored exactly as it is.</summary>
-    private async Task AttachUnchecked(string name, FileFormat format, byte[] content)
+    private async Task AttachUnchecked(string name, FileFormat format, byte[] content, bool isPublic = true)
     {
         var kind = new FileKind($"item-file/{June}/{FileNames.ExtensionsOf(format)[0][1..]}");
         var hash = await Host.Services.GetRequiredService<FileStore>().Save(kind, content, Cancel);
-        await Act(chair, June, new MeetingCommand.AttachFile(2, new(June, hash, name, format, content.Length, false, IsPublic: true)));
+        await Act(chair, June, new MeetingCommand.AttachFile(2, new(June, hash, name, format, content.Length, false, isPublic)));
     }
 }

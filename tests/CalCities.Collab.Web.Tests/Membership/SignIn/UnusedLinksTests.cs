@@ -72,7 +72,7 @@ public sealed class UnusedLinksTests
         AskElsewhere(5);
         await server.NextTo(AddressOf(5));
 
-        var link = server.Offered.Single(mail => mail.To.Contains(AddressOf(4))).Link("/signin/link/").PathAndQuery;
+        var link = (await server.NextTo(AddressOf(4))).Link("/signin/link/").PathAndQuery;
         using var pressed = await room.Submit(link, "/signin/link", ("token", link.Split('/')[^1]));
         using var neighbor = await host.Browser(null);
         using var asked = await neighbor.Submit("/signin", "/signin/mail", ("email", AddressOf(6)));

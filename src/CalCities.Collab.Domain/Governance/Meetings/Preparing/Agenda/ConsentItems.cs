@@ -58,8 +58,16 @@ public static class ConsentItems
     {
         if (items.Select(context.Plan.Find).OfType<AgendaItem>().FirstOrDefault(LacksRecommendation) is not { } lacking)
             return null;
-        return PullIt(context.Plan.NumberOf(lacking.Item), isInVote: context.Session.Vote is not null);
+        var number = context.Plan.NumberOf(lacking.Item);
+        if (context.Plan.LateRecord is not null)
+            return BeginPaperAgain(number);
+        return PullIt(number, isInVote: context.Session.Vote is not null);
     }
+
+    /// <summary>Pulling it on paper would name a member who pulled nothing.</summary>
+    private static Refusal BeginPaperAgain(int number) => new("ConsentItemRecommendsNothing", FormattableString.Invariant(
+        $"Item {number} recommends nothing, so the calendar can’t adopt it. Discard this record and begin it again, ")
+        + "which makes that item an action item.");
 
     public static Refusal PullIt(int number, bool isInVote) => new("ConsentItemRecommendsNothing", FormattableString.Invariant(
         $"Item {number} recommends nothing, so the calendar can’t adopt it. ")
