@@ -99,7 +99,14 @@ public abstract record ElectionCommand : ICommand
 
     /// <summary>Corrects or sets the closing time of the open round.</summary>
     [Kind("elections.move-close")]
-    public sealed record MoveClose(int Round, DateTimeOffset Closes) : ElectionCommand;
+    public sealed record MoveClose(int Round, DateTimeOffset Closes) : ElectionCommand
+    {
+        /// <summary>The closing time that its sender saw, from <see cref="Outline"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+
+        public static string Outline(DateTimeOffset? closes) => closes is { } at ? California.DateAndTime(at) : "";
+    }
 
     /// <summary>Enters the paper ballots of each race, which closes the round.</summary>
     [Kind("elections.enter-papers")]

@@ -60,6 +60,10 @@ public static class ElectionRefusals
         "This vote is taken in a meeting of the group. Post its agenda in time and call it to order, or name another meeting in the plan.");
     public static readonly Refusal BadDeadline = new("BadDeadline",
         "Choose a closing time within the next 90 days. A written ballot needs one; a consent has none.");
+
+    public static Refusal CloseMovedMeanwhile(DateTimeOffset closes) => new("CloseMovedMeanwhile",
+        $"Someone has just set the closing time to {California.DateAndTime(closes)}, so yours isn’t saved yet. Save again to replace it.");
+
     public static readonly Refusal TooSoon = new("TooSoon", "An earlier closing time must leave voters a full day. Choose a later one.");
     public static readonly Refusal NotOpen = new("NotOpen", "Voting has closed, so this ballot was not counted.");
     public static readonly Refusal MeetingIsOver = new("MeetingIsOver",

@@ -137,6 +137,8 @@ public static class RoundRules
             return ElectionRefusals.TooSoon;
         if (round.IsHeldOpen(c.Closes))
             return ElectionRefusals.HeldOpen;
+        if (Edits.WouldOverwrite(c.Replaces, ElectionCommand.MoveClose.Outline(round.Closes), ElectionCommand.MoveClose.Outline(c.Closes)))
+            return ElectionRefusals.CloseMovedMeanwhile(round.Closes!.Value);
         return new ElectionEvent.CloseMoved(c.Round, c.Closes, by);
     }
 

@@ -94,5 +94,18 @@ public sealed class CorrectionTests
         open.At(By.Start.AddDays(30)).Refuses(move with { Closes = By.Start.AddDays(40) }, ElectionRefusals.Changed);
     }
 
+    [Fact]
+    public void A_closing_time_never_replaces_one_that_its_sender_has_not_seen()
+    {
+        var first = By.Start.AddDays(30);
+        var colleagues = By.Start.AddDays(20);
+        var moved = Nominated(Plan).Do(Open with { Closes = first }).Do(new ElectionCommand.MoveClose(1, colleagues));
+        var move = new ElectionCommand.MoveClose(1, By.Start.AddDays(10));
+
+        moved.Refuses(move with { Replaces = ElectionCommand.MoveClose.Outline(first) }, ElectionRefusals.CloseMovedMeanwhile(colleagues));
+        var saved = moved.Do(move with { Replaces = ElectionCommand.MoveClose.Outline(colleagues) });
+        Assert.Equal(move.Closes, saved.State.Rounds[0].Closes);
+    }
+
     private static ElectionCommand.Plan With(params Office[] offices) => new(Plan with { Offices = [.. offices] });
 }
