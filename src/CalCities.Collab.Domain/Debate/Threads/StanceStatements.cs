@@ -1,9 +1,10 @@
 namespace CalCities.Collab.Threads;
 
 /// <summary>The stances that each member has stated and not taken back, oldest first. The decider and the view both keep them.</summary>
-public sealed record StanceStatements(ImmutableDictionary<MemberId, ImmutableList<MemberStance>> ByMember)
+public sealed record StanceStatements(ImmutableSortedDictionary<string, ImmutableList<MemberStance>> ByMember)
 {
-    public static StanceStatements None { get; } = new(ImmutableDictionary<MemberId, ImmutableList<MemberStance>>.Empty);
+    public static StanceStatements None { get; } =
+        new(ImmutableSortedDictionary.Create<string, ImmutableList<MemberStance>>(StringComparer.Ordinal));
 
     /// <summary>The member's latest stance. A question counts only if they have stated no stance.</summary>
     public MemberStance? HeldBy(MemberId member)
@@ -19,17 +20,17 @@ public sealed record StanceStatements(ImmutableDictionary<MemberId, ImmutableLis
         var others = stated.Post is { } post ? WithoutPost(member, post) : this;
         if (stated.Stance == Stance.None)
             return others;
-        return new(ByMember.SetItem(member, others.StatedBy(member).Add(stated)));
+        return new(ByMember.SetItem(member.Value, others.StatedBy(member).Add(stated)));
     }
 
     internal StanceStatements WithoutPost(MemberId member, PostId post)
     {
         var stated = StatedBy(member);
         var left = stated.RemoveAll(one => one.Post == post);
-        return left.Count == stated.Count ? this : new(ByMember.SetItem(member, left));
+        return left.Count == stated.Count ? this : new(ByMember.SetItem(member.Value, left));
     }
 
-    internal StanceStatements Without(MemberId member) => new(ByMember.Remove(member));
+    internal StanceStatements Without(MemberId member) => new(ByMember.Remove(member.Value));
 
     /// <summary>What a member needed before says nothing of what would win her over as an opponent, so her conditions lapse.</summary>
     internal ImmutableArray<StrawPoll> LapseConditions(StanceStatements before, MemberId member, ImmutableArray<StrawPoll> polls)
@@ -40,5 +41,5 @@ public sealed record StanceStatements(ImmutableDictionary<MemberId, ImmutableLis
 
     private static bool IsSide(MemberStance one) => one.Stance != Stance.Question;
 
-    private ImmutableList<MemberStance> StatedBy(MemberId member) => ByMember.GetValueOrDefault(member, []);
+    private ImmutableList<MemberStance> StatedBy(MemberId member) => ByMember.GetValueOrDefault(member.Value, []);
 }

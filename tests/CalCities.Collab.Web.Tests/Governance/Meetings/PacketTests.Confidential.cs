@@ -62,9 +62,9 @@ public sealed partial class PacketTests
         var noted = SomePdfs.Of(_ => ["/Annots [<</Subtype /Text /Contents (Hold out) /Rect [0 0 9 9]>>]"]);
         await AttachUnchecked("Memo", FileFormat.Pdf, noted, isPublic: false);
 
-        var asked = await chairs.Press(await chairs.Read($"/meetings/{June}/packet"), "Make public: Memo");
+        var asked = await chairs.Press(await chairs.Read(PacketPage), "Make public: Memo.pdf");
         Assert.Contains("It has comments or attached files", Assert.Single(asked.Errors()), StringComparison.Ordinal);
-        await chairs.Press(asked, "Make public: Memo", ("keeps", "on"));
+        await chairs.Press(asked, "Make public: Memo.pdf", ("keeps", "on"));
         await Act(chair, June, new MeetingCommand.PostAgenda());
 
         Assert.Equal(noted, await Bytes(anyone, AddressOf(noted)));
