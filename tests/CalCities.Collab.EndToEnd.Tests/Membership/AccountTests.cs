@@ -29,7 +29,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Page.GotoAsync("/me");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Remove the passkey Phone" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByText("Passkey removed.")).ToBeVisibleAsync();
-        await SignOut(visitor);
+        await SignOut(visitor, hasPasskey: false);
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in with a passkey" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByText("This passkey wasn’t recognized")).ToBeVisibleAsync();
         await visitor.Leave();
@@ -217,10 +217,11 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(visitor.Page.GetByText("Passkey created.")).ToBeVisibleAsync();
     }
 
-    private static async Task SignOut(Visitor visitor)
+    private static async Task SignOut(Visitor visitor, bool hasPasskey = true)
     {
         await visitor.Page.GotoAsync("/me");
-        await visitor.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Keep my passkeys" }).CheckAsync();
+        if (hasPasskey)
+            await visitor.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Keep my passkeys" }).CheckAsync();
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign out everywhere" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in with a passkey" })).ToBeVisibleAsync();
     }
