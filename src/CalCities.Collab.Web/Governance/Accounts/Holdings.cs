@@ -64,12 +64,17 @@ internal sealed class HoldingsReader(
         List<(ElectionId, Election)> found = [];
         foreach (var id in rows.Select(row => row.Election).Distinct())
         {
-            if ((await topics.Read(id, viewer)).View is { } election && election.Nominees.Any(nominee => nominee.Member == member))
+            if ((await topics.Read(id, viewer)).View is not { } election)
+                continue;
+            if (election.Nominees.Any(nominee => nominee.Member == member) || Inspects(member, election))
                 found.Add((id, election));
         }
 
         return found;
     }
+
+    private static bool Inspects(MemberId member, Election election) =>
+        election.Report is null && election.Inspectors.Any(inspector => inspector.Member == member);
 
     private static IEnumerable<string> SeatLines(MemberId member, GroupFact group)
     {
@@ -108,6 +113,12 @@ internal sealed class HoldingsReader(
 
     private IEnumerable<string> Consequences(MemberId member, Election election)
     {
+        if (Inspects(member, election))
+        {
+            yield return $"They are an inspector of a secret election of {election.GroupName}. Until voting opens, you can name another. "
+                + "After that, the other two count the ballots.";
+        }
+
         var isStillToBegin = election.Report is null || election.Plan!.TermBegins > California.Day(clock.GetUtcNow());
         foreach (var nominee in election.Nominees.Where(one => one.Member == member && one.State != NomineeState.Withdrawn))
         {
