@@ -115,6 +115,8 @@ public sealed class ErasingUploadsTests(RosterLeague league) : IClassFixture<Ros
         var address = (await staff.Read($"/files?list={list}")).QuerySelector("[aria-labelledby=files] a")!.GetAttribute("href")!;
         await staff.Press(await staff.Read(address), "Send the request", ("reason", "Private"));
         var waiting = (await clerk.Read("/files")).QuerySelector("[aria-labelledby=waiting] a")!.GetAttribute("href")!;
+        Assert.Contains(waiting, (await clerk.Read("/inbox?show=needs-you")).QuerySelectorAll("main a").Select(a => a.GetAttribute("href")),
+            StringComparer.Ordinal);
         await clerk.Press(await clerk.Read(waiting), "Confirm and erase for good");
     }
 }
