@@ -58,8 +58,8 @@ public sealed partial class AccountsPage
         },
         "suspended" => $"{name} is suspended: the account can’t be used until you reinstate it. Their briefing spots go to others.",
         "reinstated" => $"{name} can sign in again.",
-        "ended" => $"{name} is signed out everywhere, and their passkeys, tokens and links are revoked. They can sign in by email. "
-            + "Open pages close within 30 seconds.",
+        "ended" => $"{name} is signed out everywhere, and their passkeys, tokens and links are revoked. "
+            + "Open pages close within 30 seconds. If a lost phone has their email, have them sign it out of that too.",
         "ended-sessions" => $"{name} is signed out everywhere, and their tokens and links are revoked. Their passkeys still work. "
             + "Open pages close within 30 seconds.",
         _ => null,

@@ -48,7 +48,7 @@ public sealed class LeftOfficeTests(RosterLeague league) : IClassFixture<RosterL
 
         page = await staff.Press(page, "Undo: they are still in office");
 
-        Assert.Equal(seats, page.Says(Ends));
+        Assert.Equal(seats, page.Says("[aria-label='What they hold'] li"));
         Assert.NotNull(await Presence.ProfileOf(league.Host.Grains, mayor));
     }
 

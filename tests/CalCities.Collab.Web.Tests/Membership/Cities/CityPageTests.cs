@@ -43,7 +43,7 @@ public sealed class CityPageTests(OneHub shared) : PagesOnAHub(shared), IClassFi
         await Shows(page, "[aria-labelledby=officials] li", "City Clerk", "Mayor On the council", "Vice Mayor On the council");
         await Shows(page, "[aria-labelledby=about] .told > div", "County Yolo", "Division Sacramento Valley",
             "Council Size to be verified. Until league staff enter it, the open-meeting guard can’t count this council.", "Membership Since Jan 1, 2020 Jul 1, 1950 to Dec 31, 2017");
-        await Shows(page, "[aria-labelledby=delegation] .empty", "No delegate is named yet. The council names a voting delegate and up to two alternates; its clerk enters them here.");
+        await Shows(page, "[aria-labelledby=delegation] .empty", "No delegate is named, so the city can’t vote. The council names a delegate and up to two alternates; its clerk enters them here.");
         Assert.Empty(page.FindAll("form, #talks, a[href$='/record']"));
 
         await Do(Davis, new CityCommand.SizeBody(LocalBody.Council, 5));
