@@ -19,7 +19,8 @@ public sealed class LeftOfficeJourneyTests(DemonstrationHub hub, Chromium chromi
         await Assertions.Expect(page.GetByText("They hold no seat, and the account is suspended.")).ToBeVisibleAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Undo: they are still in office" }).ClickAsync();
-        await Assertions.Expect(ends).ToContainTextAsync("General Assembly: Delegate");
+        var held = page.GetByRole(AriaRole.List, new() { Name = "What they hold" });
+        await Assertions.Expect(held).ToContainTextAsync("General Assembly: Delegate");
         await visitor.Leave();
     }
 }

@@ -29,7 +29,7 @@ public sealed partial class PutOnAgendaPage
             return;
         }
 
-        said = PutOnAgendaWords.Undone(keptItems, [.. keptDiscussions.Except(keptItems)]);
+        undone = PutOnAgendaWords.Undone(keptItems, [.. keptDiscussions.Except(keptItems)]);
         await WriteAddress(null);
     }
 

@@ -25,7 +25,7 @@ public sealed partial class PutOnAgendaPage
     private ImmutableArray<GroupRow> bodies = [];
     private Attempt? attempt;
     private string chosen = "";
-    private string? said, followedBills;
+    private string? said, undone, followedBills;
     private bool publishes, isBusy;
 
     [SupplyParameterFromQuery(Name = "bills")] private string? Bills { get; set; }
@@ -146,6 +146,7 @@ public sealed partial class PutOnAgendaPage
         // A press that was cut short goes on under its key, and so finds the discussions that it has opened.
         var begun = attempt ?? new(meeting.Meeting, Guid.NewGuid().ToString("N")[..20], await MarksToChange());
         begun = begun with { Meeting = meeting.Meeting };
+        undone = null;
         await WriteAddress(begun);
         List<BillToPut> put = [];
         var refusal = await Track(begun) ?? await FindOrOpenDiscussions(begun, put);
