@@ -7,7 +7,8 @@ namespace CalCities.Collab.Meetings;
 /// <summary>An agenda as a paper: the group, the time and place, and each item under its number.</summary>
 internal static class AgendaPaper
 {
-    public const string OnConsent = "Consent items are adopted in one motion, unless a member pulls one.";
+    public const string OnConsent =
+        "Consent items are adopted in one motion, unless a member pulls one. That motion adopts each item’s recommendation as written.";
 
     /// <summary>The last posted agenda, with the time and place as they are now. It holds nothing that the public may not read.</summary>
     public static Paper Posted(MeetingFact meeting, ILookup<int, string> notes)
