@@ -65,7 +65,7 @@ public sealed class RoomDebateTests(DemonstrationHub hub, Chromium chromium)
         await committee.Do(new MeetingCommand.CallItem(1));
         await Expect(Part(phone, "Discussion")).ToContainTextAsync("This box is still for item 3.");
         await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);
-        await Press(phone, "Go on, and keep my text");
+        await Press(phone, "Save my text for later");
         await Expect(phone.WritingBox()).ToHaveValueAsync("");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Finish it" }).ClickAsync();
         await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);

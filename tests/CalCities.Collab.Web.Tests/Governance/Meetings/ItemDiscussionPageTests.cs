@@ -80,7 +80,7 @@ public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared)
 
         await Act(chair, June, new MeetingCommand.SetDiscussion(1, Side, Replaces: Main));
         await Shows(page, ".left-behind p",
-            "This item now has another discussion. Your post still goes to the one named below, which the room doesn’t show.");
+            "This item now has another discussion. Your post still goes to the one shown here, which the room has left.");
         await Shows(page, ".room-thread", Trees);
         Assert.Null((await box.Post(Unsent)).Refusal);
 

@@ -26,6 +26,6 @@ internal sealed record WritingPlace(AgendaItem Item, ThreadId? Thread, BillThrea
             return FormattableString.Invariant($"The meeting has moved on. This box is still for item {plan.NumberOf(Item.Item)}.");
         if (Thread is null && current.Thread == New.IdOf(1))
             return "Someone has started this item’s discussion. Your post will go there.";
-        return "This item now has another discussion. Your post still goes to the one named below, which the room doesn’t show.";
+        return "This item now has another discussion. Your post still goes to the one shown here, which the room has left.";
     }
 }
