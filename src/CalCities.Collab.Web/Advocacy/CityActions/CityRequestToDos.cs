@@ -72,6 +72,7 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
         {
             Due = row.Due,
             Bill = request.Bill,
+            IsForOwnPosition = own is not null,
             Replaces = [AlertNotices.Called],
         };
         if (request is not { Kind: RequestKind.Letter, Body: { } body } || writesFor is not { } city || bill is not { Number: not null })
@@ -123,6 +124,7 @@ internal sealed class CityRequestToDos(AlertQueries alerts, HearingQueries heari
         {
             Due = hearing.LettersDue,
             Bill = id,
+            IsForOwnPosition = letters.Own is not null,
             Replaces = [HearingNotices.LetterDue],
         };
     }

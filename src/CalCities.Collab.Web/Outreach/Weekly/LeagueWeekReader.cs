@@ -104,8 +104,8 @@ internal sealed class LeagueWeekReader(
         List<WeekItem> items = [];
         foreach (var toDo in open.Take(MaxToDos))
         {
-            var position = toDo.Bill is { } bill ? await PositionOn(bill, page) : null;
-            var summary = toDo.Bill is { } about ? await SummaryOf(about, page) : "";
+            var position = toDo is { Bill: { } bill, IsForOwnPosition: false } ? await PositionOn(bill, page) : null;
+            var summary = toDo is { Bill: { } about, IsForOwnPosition: false } ? await SummaryOf(about, page) : "";
             items.Add(new(toDo.Title, toDo.Address, [toDo.Details]) { Position = position, Action = toDo.Action, Summary = summary });
         }
 

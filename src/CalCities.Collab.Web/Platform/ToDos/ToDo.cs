@@ -18,6 +18,9 @@ public sealed record ToDo(string Key, string Title, string Details, string Actio
     /// <summary>The bill whose position is shown beside it.</summary>
     public BillId? Bill { get; init; }
 
+    /// <summary>The reader's city has recorded another position on that bill, so the league's isn't shown as hers.</summary>
+    public bool IsForOwnPosition { get; init; }
+
     /// <summary>In the inbox it takes the place of the notices of these types that are about its bill or lead to its page.</summary>
     public IReadOnlyList<NoticeType> Replaces { get; init; } = [];
 

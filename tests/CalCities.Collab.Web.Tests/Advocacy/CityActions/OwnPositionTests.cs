@@ -36,6 +36,7 @@ public sealed class OwnPositionTests : HearingMailHost
         var toDo = (await davis.Read("/inbox")).QuerySelector(".queue")!.TextContent;
         Assert.Contains("Your city’s position: Support.", toDo, StringComparison.Ordinal);
         Assert.DoesNotContain("Ask for a no", toDo, StringComparison.Ordinal);
+        Assert.DoesNotContain("▼", toDo, StringComparison.Ordinal);
         Assert.Equal(["1", "0", "0", "0", "0"], (await staff.Read($"/alerts/{bill}")).Says(".answers td"));
         Assert.Contains(Differs, await AskApi(mayor, "alerts"), StringComparison.Ordinal);
         Assert.DoesNotContain(Differs, await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
