@@ -43,6 +43,7 @@ public sealed class FormWalkTests(Chromium chromium)
         new(Staff, $"/alerts/{Bill}", "/alerts/202520260SB72"),
         new(Chair, $"/alerts/{Bill}") { Opens = ["I called"] },
         new(Staff, $"/bills/{Bill}/count", $"/bills/{OtherBill}/count") { Opens = ["each Notes on"] },
+        new(Staff, "/bills/202520260SB72/count"),
         new(Staff, $"/letters/{OtherBill}", $"/letters/{Bill}"),
 
         new(Chair, $"/bills/{Bill}?do=list"),
