@@ -43,7 +43,6 @@ public sealed class FormWalkTests(Chromium chromium)
         new(Staff, $"/alerts/{Bill}", "/alerts/202520260SB72"),
         new(Chair, $"/alerts/{Bill}") { Opens = ["I called"] },
         new(Staff, $"/bills/{Bill}/count", $"/bills/{OtherBill}/count") { Opens = ["each Notes on"] },
-        new(Staff, "/bills/202520260SB72/count"),
         new(Staff, $"/letters/{OtherBill}", $"/letters/{Bill}"),
 
         new(Chair, $"/bills/{Bill}?do=list"),
@@ -91,6 +90,8 @@ public sealed class FormWalkTests(Chromium chromium)
         ["OwnConditions: Add a condition"] = "A press on a stance opens it, not a button of its own. BeforeMeetingTests submits it.",
         ["ChooseOffice: Another office"] = "No meeting of the demonstration can elect officers.",
         ["PaperForm: @($\"Paper ballots {Round.Number}\")"] = "The demonstration has no election on paper.",
+        ["NextCommittee: @($\"Where {Bill.Number} goes after {Route.After.Name}\")"] =
+            "The walk's bills don't ask for their next committee. NextCommitteeTests submits it.",
         ["NewSession: Similar bills"] = "No list of the demonstration has a bill of an earlier session.",
     };
 
