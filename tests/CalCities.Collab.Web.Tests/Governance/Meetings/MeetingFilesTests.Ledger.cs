@@ -24,6 +24,7 @@ public sealed partial class MeetingFilesTests
         Assert.All((await Everywhere(reads))[1..], text => Assert.Equal(approved.Head.Root, TreeHead.FindIn(text)?.Root));
 
         await Do(chair, new MeetingCommand.VoidVote(1, "They were not sent out."), July);
+        await Do(ben, new MeetingCommand.AgreeToVoid(1), July);
         await CaughtUp();
         Assert.Equal(EntryKind.ApprovalUndone, (await reader.For(PastViews.AnyMember, Cancel)).Successor(approved)?.Kind);
     }
