@@ -235,7 +235,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             Rules = g.Known.Privacy.HidesAnyone ? g.Known.Rules with { HasPrivateRoll = true } : g.Known.Rules,
             Officers = ElectedOfficers.Serving(g.Officers, g.Seats),
             HasNextTerm = g.Next is not null,
-            Sitting = [.. g.Sitting],
+            Sitting = g.Sitting,
             Seats = g.Seats,
             NextSeats = g.Next?.Seats ?? g.Known.NextSeats,
             Vacancies = VacanciesIn(g.Allotments, g.Seats),
