@@ -1,6 +1,5 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;

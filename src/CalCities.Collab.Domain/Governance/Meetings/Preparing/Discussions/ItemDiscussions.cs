@@ -38,7 +38,7 @@ public static class ItemDiscussions
         var onBill = found.Open.Where(open => open.Bill is not null && open.Bill == item.Text.Bill).ToList();
         var carried = from earlier in found.Earlier
                       where earlier.Item.Text.Bill == item.Text.Bill
-                      where earlier.Item.Sources().Any(source => item.Sources().Contains(source))
+                      where earlier.Item.Sources().Any(source => item.Sources().Contains(source, StringComparer.Ordinal))
                       select earlier.Thread;
         ThreadId[] tied =
         [
