@@ -2,7 +2,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;

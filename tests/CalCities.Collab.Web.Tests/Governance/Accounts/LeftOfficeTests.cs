@@ -5,7 +5,6 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Sessions;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Accounts;
