@@ -4,7 +4,7 @@ namespace CalCities.Collab.Members;
 internal sealed class MemberIndex : IIndex
 {
     public string Name => "members";
-    public int Version => 6;
+    public int Version => 7;
     public IReadOnlyList<string> Tables => ["members_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
