@@ -116,7 +116,7 @@ public sealed partial class PacketTests
         await chairs.Press(await chairs.Read(address), "Send the request", ("reason", "Privileged"));
         Assert.Equal(HttpStatusCode.NotFound, await members.StatusOf(AddressOf(Memo, july)));
         Assert.DoesNotContain("Private memo", ReadPdf.Words(await Bytes(anyone, publicPacket)), StringComparison.Ordinal);
-        Assert.Contains("asks to erase a file for good", await TextOf(staff, "/inbox"), StringComparison.Ordinal);
+        Assert.Contains("A file waits to be erased", await TextOf(staff, "/inbox"), StringComparison.Ordinal);
         await staff.Press(await staff.Read(address), "Confirm and erase for good");
         await CaughtUp();
 
