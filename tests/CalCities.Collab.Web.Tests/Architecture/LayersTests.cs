@@ -183,7 +183,7 @@ public sealed class LayersTests
 
     private static bool Follows(Type type) =>
         type.Name.Contains("When", StringComparison.Ordinal)
-        || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules" or "ICommandCheck`1")
+        || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules" or "ICommandCheck`1" or "ICommandVeto`1")
         || type.GetInterfaces().Any(face => face.IsGenericType && (face.GetGenericTypeDefinition() == typeof(IPolicy<,>) || face.GetGenericTypeDefinition() == typeof(IDeadline<,>)));
 
     /// <summary>CalCities.Collab.Kernel.Log is the kernel's.</summary>
