@@ -9,6 +9,42 @@ namespace CalCities.Collab;
 public sealed class WaitingPostsTests(DemonstrationHub hub, Chromium chromium)
 {
     [Fact]
+    public async Task A_post_that_is_typed_over_before_the_hub_answers_is_posted_or_waits_above_the_box()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "Quick to the next post");
+        await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
+        var (page, posts) = (writer.Page, writer.Posts().Locator(".words"));
+        await writer.WritingBox().FillAsync("Good morning.");
+        await writer.PostButton().ClickAsync();
+        await Expect(writer.WritingBox()).ToHaveValueAsync("");
+
+        await writer.WritingBox().FillAsync("Here is our draft.");
+        await PostAndTypeOver("Ask @Nobody Here.");
+        await Expect(posts).ToHaveTextAsync(["Good morning.", "Here is our draft."]);
+        await Expect(page.Locator(".waiting li")).ToHaveCountAsync(0);
+        await PostAndTypeOver("The last word.");
+
+        await Expect(page.Locator(".waiting .refusal")).ToContainTextAsync("“@Nobody Here” won’t be told");
+        await page.ScreenshotAsync(new() { Path = "/tmp/team/shots/agenda/held.png" });
+        await Expect(writer.WritingBox()).ToHaveValueAsync("The last word.");
+        await Press(writer, "Post again");
+        await writer.PostButton().ClickAsync();
+        await Expect(posts).ToHaveTextAsync(["Good morning.", "Here is our draft.", "Ask @Nobody Here.", "The last word."]);
+        await writer.Leave();
+
+        // One turn of the browser does both, so the hub's answer always comes after them.
+        Task PostAndTypeOver(string next) => writer.WritingBox().EvaluateAsync(
+            """
+            async (box, next) => {
+                const { composerIn } = await import('./composer.js');
+                composerIn(box).post();
+                box.value = next;
+                box.dispatchEvent(new Event('input', { bubbles: true }));
+            }
+            """, next);
+    }
+
+    [Fact]
     public async Task A_waiting_post_keeps_its_own_file_and_one_that_is_refused_holds_those_after_it()
     {
         await using var debate = await FastDebate.Start(hub.Address, posts: 1);

@@ -136,13 +136,19 @@ public sealed partial class Composer
         about = FileFormats.Describe(file.Format, file.Length),
     };
 
-    /// <summary>Why the post can't go out with its files now; null if it can.</summary>
-    private async Task<string?> AttachmentRefusal(Draft draft)
+    /// <summary>Why a post must wait for a file that was chosen; null if none is left.</summary>
+    private string? UnfinishedUpload()
     {
         if (uploads > 0)
             return "A file is still being attached. When it is listed, press Post again.";
         if (unanswered is [var waiting, ..])
             return $"First say whether to attach “{waiting.Question.Name}”. Then press Post again.";
+        return null;
+    }
+
+    /// <summary>Why the post can't go out with its files now; null if it can.</summary>
+    private async Task<string?> AttachmentRefusal(Draft draft)
+    {
         foreach (var file in draft.Attachments ?? [])
         {
             try

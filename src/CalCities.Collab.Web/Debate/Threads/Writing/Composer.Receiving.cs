@@ -101,8 +101,10 @@ public sealed partial class Composer
         isSending = true;
         try
         {
+            // A file that she chooses while this post is on its way belongs to her next one.
+            var unfinished = UnfinishedUpload();
             await IgnoreFailure(Drafts.Save(draft));
-            if (await AttachmentRefusal(draft) is { } against)
+            if ((unfinished ?? await AttachmentRefusal(draft)) is { } against)
                 return new(against, key);
             if (IsUnchanged(draft))
                 return new("Nothing has changed. Change the text, or press Cancel.", key);

@@ -49,7 +49,8 @@ export const actions = {
     },
     postAgain(button) {
         const composer = composerIn(button), { queue } = composer, [{ command, ...held }, ...others] = queue.waiting;
-        queue.store([{ ...held, at: Date.now(), command: { ...command, refusal: undefined, audience: composer.audience() } }, ...others]);
+        const again = { ...command, refusal: undefined, isReplaced: false, audience: composer.audience() };
+        queue.store([{ ...held, at: Date.now(), command: again }, ...others]);
         composer.focus();
         queue.deliver();
     },

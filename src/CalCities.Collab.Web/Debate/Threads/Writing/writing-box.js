@@ -35,6 +35,12 @@ const count = number => number.toLocaleString('en-US');
 /** The hub tidies white space and control characters. @param {string | null} text */
 const lettersOf = text => text?.normalize().replace(/[\s\p{C}]/gu, '');
 
+/** Whether a text is a correction of the one that was sent, and not the next post. @param {string} text @param {string} sent */
+function keepsMostOf(text, sent) {
+    const kept = new Set(text.split(/\s+/)), words = sent.trim().split(/\s+/);
+    return words.filter(word => kept.has(word)).length * 2 > words.length;
+}
+
 export class WritingBox {
     /** Null until the page is live. @type {Owner | null} */
     owner = null;
@@ -145,6 +151,7 @@ export class WritingBox {
         this.frame = 0;
         const text = this.box.value, stance = this.mark?.checked ? this.mark.value : 'None';
         if (text === this.draft.text && stance === this.draft.stance) return;
+        this.setAsideIfReplaced(text);
         if (text.length <= this.settings.maxPosted && !this.pending) this.say('');
         this.change({ text, stance });
         this.names.askLater();
@@ -242,7 +249,7 @@ export class WritingBox {
         if (this.find('[data-uploading]')) return this.say('A file is still being attached. When it is listed, press Post again.');
         this.say('');
         this.stored.write(this.draft);
-        const press = { key, revision, text, audience: this.audience() };
+        const press = { key, revision, text, audience: this.audience(), pressed: this.draft };
         this.dropPending();
         this.queue.add(press, isEdit ? 'Your edit' : 'Your post', isEdit ? { page: '' } : {});
         if (!this.draft.citation?.replyTo) this.root.dispatchEvent(new Event('posting', { bubbles: true }));
@@ -259,6 +266,19 @@ export class WritingBox {
         this.fill({ ...blank, key: newKey() });
         this.root.toggleAttribute('data-open', document.activeElement === this.box);
         this.announce('Your post waits above the writing box.');
+    }
+
+    /** A post that is typed over before the hub has answered may yet be refused, so it waits above the box. @param {string} text */
+    setAsideIfReplaced(text) {
+        const press = this.pending;
+        if (!press?.pressed || keepsMostOf(text, press.text) || !this.root.closest('.dock')) return;
+        /** @type {Draft} */
+        const pressed = press.pressed;
+        // She may have meant to stop it, so it goes out again only when she says so.
+        Object.assign(press, { draft: pressed, pressed: undefined, isReplaced: true });
+        const files = this.draft.files.filter(file => !pressed.files.some(sent => sent.hash === file.hash));
+        this.draft = { ...this.draft, key: newKey(), files, asked: undefined };
+        this.queue.store(this.queue.waiting);
     }
 
     /** @param {Omit<Draft, 'revision'>} draft @param isKept False where nothing is left to save. */
@@ -292,8 +312,9 @@ export class WritingBox {
         this.readFields();
         /** @type {Draft} */
         const draft = press.draft ?? this.draft;
-        const isCurrent = press.revision === draft.revision && !isLate;
+        const isCurrent = press.revision === draft.revision && !isLate && !press.isReplaced;
         const answer = await (isCurrent ? this.handOver(draft, 'PostIt', press.audience) : this.resolveStalePress(press)).catch(() => null);
+        this.readFields();
         if (!answer || answer.isUnsure) {
             this.setAside();
             const next = isCurrent ? 'Keep this page open, and your text goes out when it is back' : `Press ${this.verb} to send this text`;
@@ -308,7 +329,6 @@ export class WritingBox {
             return 0;
         }
         if (asked) this.draft = { ...this.draft, asked };
-        this.readFields();
         const hasChanged = this.draft.revision !== press.revision;
         // A file that was attached while the post was on its way stays for the next one.
         const files = this.draft.files.filter(file => answer.refusal || !draft.files.includes(file));
