@@ -16,6 +16,9 @@ public sealed record ErasureConfirmation(Byline By, DateTimeOffset At);
 public sealed record StoredFilesView(int LastRequest, ImmutableList<Erasure> Erasures, ImmutableHashSet<(MeetingId, string)> Cleared)
     : IView<StoredFilesView, StoredFileEvent>
 {
+    /// <summary>Every reader gets these, so that whatever hands out events can leave out their names.</summary>
+    public ImmutableHashSet<UploadKey> Erased { get; private init; } = [];
+
     public static StoredFilesView Blank(StreamId stream) => StoredFileDecider.Initial;
 
     public static StoredFilesView Fold(StoredFilesView view, Recorded<StoredFileEvent> recorded) => recorded.Event switch
@@ -36,8 +39,11 @@ public sealed record StoredFilesView(int LastRequest, ImmutableList<Erasure> Era
 
     public bool IsCleared(MeetingId meeting, string hash) => Cleared.Contains((meeting, hash));
 
-    private StoredFilesView WithConfirmed(Erasure erasure, ErasureConfirmation confirmed) =>
-        this with { Erasures = Erasures.Replace(erasure, erasure with { Confirmed = confirmed }) };
+    private StoredFilesView WithConfirmed(Erasure erasure, ErasureConfirmation confirmed) => this with
+    {
+        Erasures = Erasures.Replace(erasure, erasure with { Confirmed = confirmed }),
+        Erased = Erased.Add(erasure.File),
+    };
 }
 
 /// <summary>An erasure and its reason are for those who could have asked for it.</summary>

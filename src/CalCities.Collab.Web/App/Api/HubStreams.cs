@@ -6,6 +6,7 @@ using System.Text.Json;
 using System.Threading.Channels;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.StoredFiles;
 
 namespace CalCities.Collab.Api;
 
@@ -94,15 +95,23 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
                 if (events.IsEmpty)
                     break;
                 SeenAppointers? seen = null;
+                ErasedNames? erased = null;
                 foreach (var (version, recorded) in events)
                 {
                     var message = Message(version, recorded);
-                    if (!message.MayNameAppointer)
+                    if (!message.MayNameAppointer && !message.MayNameFile)
                         yield return message;
-                    else if (watch.Viewer is { } reader)
-                        yield return ToMessage(recorded!, seen ??= await appointers(reader.Profile));
-                    else
+                    else if (watch.Viewer is not { } reader)
                         yield return Message(version, null);
+                    else
+                    {
+                        if (message.MayNameAppointer)
+                            seen ??= await appointers(reader.Profile);
+                        if (message.MayNameFile)
+                            erased ??= new(await topics.ReadAs(StoredFilesId.League, who: null, cancel));
+                        yield return ToMessage(recorded!, seen, erased);
+                    }
+
                     after = version;
                 }
             }
@@ -183,8 +192,13 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
     private static WrittenMessage Message(long version, Recorded<TEvent>? recorded) =>
         recorded is null ? new(new(TopicMessage.HiddenType, version)) : Told.Get(recorded, ToMessage);
 
-    private static WrittenMessage ToMessage(Recorded<TEvent> recorded, SeenAppointers appointers) =>
-        ToMessage(recorded, JsonElement.Parse(appointers.InEvent(BodyOf(recorded).GetRawText())));
+    private static WrittenMessage ToMessage(Recorded<TEvent> recorded, SeenAppointers? appointers, ErasedNames? erased)
+    {
+        var body = BodyOf(recorded).GetRawText();
+        body = appointers?.InEvent(body) ?? body;
+        body = erased?.HideIn(body) ?? body;
+        return ToMessage(recorded, JsonElement.Parse(body));
+    }
 
     private static JsonElement BodyOf(Recorded<TEvent> recorded) =>
         JsonSerializer.SerializeToElement(recorded.Event, recorded.Event.GetType(), Kinds.Json);

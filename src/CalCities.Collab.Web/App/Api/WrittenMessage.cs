@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.StoredFiles;
 using Microsoft.AspNetCore.SignalR;
 
 namespace CalCities.Collab.Api;
@@ -15,6 +16,9 @@ internal sealed class WrittenMessage(TopicMessage message)
 
     /// <summary>Its event may name who appointed someone, which not everyone may know.</summary>
     public bool MayNameAppointer { get; } = message.Event is { } happened && SeenAppointers.MayBeIn(happened.Body.GetRawText());
+
+    /// <summary>Its event may name an agenda's file, which may have been erased since.</summary>
+    public bool MayNameFile { get; } = message.Event is { } told && ErasedNames.MayBeIn(told.Body.GetRawText());
 
     private sealed class Copier : JsonConverter<WrittenMessage>
     {

@@ -3,8 +3,10 @@ using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Settings;
+using CalCities.Collab.StoredFiles;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;
@@ -14,7 +16,7 @@ namespace CalCities.Collab.Records;
 /// stood at one position, which the indexes have reached. It holds a page of events at a time, and these people's acts in meetings.
 /// </summary>
 internal sealed class RecordExport(
-    RecordQueries records, MeetingQueries meetings, GroupQueries groups, FileStore files, Demonstration demo)
+    RecordQueries records, MeetingQueries meetings, GroupQueries groups, FileStore files, LiveTopics topics, Demonstration demo)
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
@@ -23,6 +25,7 @@ internal sealed class RecordExport(
         var (told, hiding) = await Untold(head, cancel);
         // A copy without caucuses goes to the city, so its clerk's own seats count for nothing.
         var appointers = await SeenAppointers.Read(whose.Omitted is null ? reader : reader with { Seats = [] }, groups);
+        var erased = new ErasedNames(await topics.ReadAs(StoredFilesId.League, who: null, cancel));
 
         List<(StreamId Stream, ThreadRecord? Thread)> chosen = [];
         Dictionary<StreamId, List<KeptEvent>> inMeetings = [];
@@ -89,7 +92,7 @@ internal sealed class RecordExport(
                 ?? records.Events(stream, head, cancel).Where(kept => judge.IsTheirs(kept.Recorded));
             return from kept in acts
                    where kept.Recorded.Position <= told || !hiding.Contains(stream)
-                   select kept with { Body = appointers.InEvent(kept.Body) };
+                   select kept with { Body = erased.HideIn(appointers.InEvent(kept.Body)) };
         }
 
         // Only words that the reader may know are searched, or trying subjects would reveal the others. An agenda is every member's.
@@ -98,7 +101,7 @@ internal sealed class RecordExport(
             || await TheirsOfAnyDay(stream).Select(kept => thread?.Redacted(kept) ?? kept).AnyAsync(
                 kept => thread?.Covering(kept.Recorded.Event) is null && limits.IsNamedInEvent(kept.Body), cancel)
             || (stream.Type == "meeting" && await records.Events(stream, head, cancel)
-                .AnyAsync(kept => IsOfAgenda(kept.Recorded.Event) && limits.IsNamedInEvent(kept.Body), cancel));
+                .AnyAsync(kept => IsOfAgenda(kept.Recorded.Event) && limits.IsNamedInEvent(erased.HideIn(kept.Body)), cancel));
     }
 
     /// <summary>
