@@ -23,6 +23,8 @@ internal static class AgendaRules
             return decision;
         if (ConsentItems.AsWritten(context, added.Item) is not { } item)
             return ConsentItems.NeedsRecommendation;
+        if (StaffRecommendations.ValidateWriting(context.Plan, was: null, item) is { } contradiction)
+            return contradiction;
         return added with { Item = item };
     }
 
@@ -66,6 +68,8 @@ internal static class AgendaRules
         };
         if (ConsentItems.AsWritten(context, now with { Source = was.Source, Text = text }) is not { } changed)
             return ConsentItems.NeedsRecommendation;
+        if (StaffRecommendations.ValidateWriting(context.Plan, was, changed) is { } contradiction)
+            return contradiction;
         return new MeetingEvent.ItemChanged(changed, context.Byline);
     }
 
@@ -130,6 +134,8 @@ internal static class AgendaRules
                select Byline.Of(profile, plan.Group),
         ];
         ImmutableArray<AgendaItem> items = [.. plan.Items.Select(item => AsPosted(context, item))];
+        if (StaffRecommendations.ValidatePosting(plan, items) is { } contradiction)
+            return contradiction;
         var posted = new MeetingEvent.AgendaPosted(plan.Revision + 1, items, isInTime, context.Byline)
         {
             Group = plan.Group,

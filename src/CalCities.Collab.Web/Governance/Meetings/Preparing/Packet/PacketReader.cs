@@ -20,7 +20,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     /// <summary>The last posted agenda with its public files, the public briefs and the Legislature's digests.</summary>
     public async Task<Packet> ForThePublic(MeetingId id, MeetingFact meeting, CancellationToken cancel)
     {
-        var sources = new Sources(id, Viewer: null, await AgendaDebates.Read(topics, queries, id, cancel));
+        var sources = new Sources(id, meeting.Published, Viewer: null, await AgendaDebates.Read(topics, queries, id, cancel));
         List<PacketItem> items = [];
         foreach (var (index, item) in meeting.Published.Index())
             items.Add(await Read(item, index + 1, sources, cancel));
@@ -33,17 +33,21 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     public async Task<Packet> ForMembers(MeetingView view, MeetingFact? posted, Viewer viewer, CancellationToken cancel)
     {
         var plan = view.Plan!;
-        var sources = new Sources(view.Meeting, viewer, await AgendaDebates.ReadForMembers(topics, queries, view.Meeting, cancel));
+        var debates = await AgendaDebates.ReadForMembers(topics, queries, view.Meeting, cancel);
+        var sources = new Sources(view.Meeting, plan.Items, viewer, debates);
         List<PacketItem> items = [];
         foreach (var item in plan.Items)
         {
-            var read = await Read(item, plan.NumberOf(item.Item), sources, cancel);
+            var read = await Read(WithoutContradiction(item, plan), plan.NumberOf(item.Item), sources, cancel);
+            var contradicting = StaffRecommendations.Contradicting(plan.Items, item);
+            if (contradicting is not null)
+                read = read with { Lines = read.Lines.Add(NotSettled(plan.NumberOf(contradicting.Item))) };
             var asPosted = posted?.Published.FirstOrDefault(known => known.Item == item.Item);
             if (posted is not null && asPosted is null)
                 items.Add(read with { Lines = read.Lines.Add("This item is not on the posted agenda.") });
             else if (asPosted?.Text.Recommends is { } earlier && earlier.InWords() != item.Text.Recommends?.InWords())
                 items.Add(read with { Lines = read.Lines.Add("The recommendation on the posted agenda no longer applies.") });
-            else if (HasMore(read))
+            else if (HasMore(read) || contradicting is not null)
                 items.Add(read);
         }
 
@@ -57,10 +61,22 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         var privacy = (await topics.Read(plan.Group, viewer, cancel)).View?.Privacy;
         var letterhead = (await topics.Read(LetterheadId.League, viewer, cancel)).View?.For(privacy);
         var notes = await ResultNotes.Read(topics, posted?.Published ?? plan.Items, cancel);
-        var agenda = posted is null ? AgendaPaper.Draft(plan, letterhead, notes) : AgendaPaper.Posted(posted, notes);
+        var draft = plan with { Items = [.. plan.Items.Select(item => WithoutContradiction(item, plan))] };
+        var agenda = posted is null ? AgendaPaper.Draft(draft, letterhead, notes) : AgendaPaper.Posted(posted, notes);
         return new(view.Meeting, IsPublic: false, $"Members’ packet: {plan.Title}", $"For members · {FootOf(plan.GroupName, plan.Starts)}",
             opening, agenda, [.. items], links.Origin ?? "");
     }
+
+    /// <summary>Until two items on a bill agree, each reads like one whose recommendation comes with the posting.</summary>
+    private static AgendaItem WithoutContradiction(AgendaItem item, MeetingPlan plan)
+    {
+        if (StaffRecommendations.Contradicting(plan.Items, item) is null)
+            return item;
+        return item with { Text = item.Text with { Recommends = null, PublishesAdvice = true } };
+    }
+
+    private static string NotSettled(int other) =>
+        FormattableString.Invariant($"Staff’s recommendation is left out here until it agrees with that of item {other}.");
 
     private static bool HasMore(PacketItem item) =>
         !item.Sections.IsEmpty || !item.Files.IsEmpty || !item.Links.IsEmpty || item.Minutes is not null;
@@ -99,7 +115,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         List<PacketSection> sections = [];
         if (item.Text.Bill is { } bill && await Summary(bill, item.BillNumber, sources.Viewer, cancel) is { } summary)
             sections.Add(summary);
-        if (await Analysis(item, sources.Viewer, cancel) is { } analysis)
+        if (await Analysis(item, sources, cancel) is { } analysis)
             sections.Add(analysis);
         sections.AddRange(reports.Select(report => new PacketSection($"Report of {report.GroupName}", [report.Action, report.Tally])));
         sections.AddRange(Debates(item, sources.Debates));
@@ -135,19 +151,19 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         return (await MinutesPaper.Of(view, topics, viewer, cancel)).Paper;
     }
 
-    /// <summary>Staff's latest advice on the bill, which only members read. It never competes with the item's own.</summary>
-    private async Task<PacketSection?> Analysis(AgendaItem item, Viewer? viewer, CancellationToken cancel)
+    /// <summary>Staff's latest advice on the bill, which only members read. It never competes with that of an item.</summary>
+    private async Task<PacketSection?> Analysis(AgendaItem item, Sources sources, CancellationToken cancel)
     {
-        if (viewer is null || item.Text.Bill is not { } id)
+        if (sources.Viewer is not { } viewer || item.Text.Bill is not { } id)
             return null;
         if ((await topics.Read(PositionId.Of(id), viewer, cancel)).View?.Advice is not { Note.Length: > 0 } advice)
             return null;
         var own = item.IsWrittenByStaff() ? item.Text.Recommends : null;
-        if (own is not null && (own.Position != advice.Words.Position || own.Condition != advice.Words.Condition))
-        {
-            return new("Staff analysis",
-                [$"The analysis of {California.Date(advice.At)} doesn’t match this item, so it is left out. It is on the bill’s page."]);
-        }
+        if (own is not null && StaffRecommendations.Differ(own, advice.Words))
+            return LeftOut(advice.At, "this item");
+        var onBill = sources.Items.Where(other => other.Text.Bill == id).Select(StaffRecommendations.In);
+        if (onBill.Any(words => words is not null && StaffRecommendations.Differ(words, advice.Words)))
+            return LeftOut(advice.At, "the agenda");
 
         var isCurrent = FreshnessOf.Print(advice.Print, (await topics.ReadAs(id, who: null, cancel)).Prints) == Freshness.Fresh;
         return new("Staff analysis",
@@ -157,6 +173,9 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
             advice.Note,
         ]);
     }
+
+    private static PacketSection LeftOut(DateTimeOffset written, string what) => new("Staff analysis",
+        [$"The analysis of {California.Date(written)} doesn’t match {what}, so it is left out. It is on the bill’s page."]);
 
     /// <summary>In staff's words for members, while those are about this bill; otherwise in the Legislature's.</summary>
     private async Task<PacketSection?> Summary(BillId id, string? number, Viewer? viewer, CancellationToken cancel)
@@ -188,5 +207,5 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     }
 
     /// <summary>Viewer is null for the public.</summary>
-    private sealed record Sources(MeetingId Meeting, Viewer? Viewer, AgendaDebates Debates);
+    private sealed record Sources(MeetingId Meeting, ImmutableArray<AgendaItem> Items, Viewer? Viewer, AgendaDebates Debates);
 }

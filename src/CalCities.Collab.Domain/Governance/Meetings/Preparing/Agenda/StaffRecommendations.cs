@@ -1,0 +1,50 @@
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>An agenda gives one staff recommendation on a bill, however many of its items are on that bill.</summary>
+public static class StaffRecommendations
+{
+    /// <summary>The position that this item says staff recommend on its bill; null if it says none.</summary>
+    public static MotionWords? In(AgendaItem item) =>
+        item.IsWrittenByStaff() && item.Text is { Bill: not null, Recommends: { Position: not null } words } ? words : null;
+
+    public static bool Differ(MotionWords one, MotionWords other) => one.Position != other.Position || one.Condition != other.Condition;
+
+    /// <summary>Another item in which staff recommend something else on this item's bill.</summary>
+    public static AgendaItem? Contradicting(IEnumerable<AgendaItem> items, AgendaItem item)
+    {
+        if (In(item) is not { } own)
+            return null;
+        var others = items.Where(other => other.Item != item.Item && other.Text.Bill == item.Text.Bill);
+        return others.FirstOrDefault(other => In(other) is { } theirs && Differ(own, theirs));
+    }
+
+    public static Refusal Contradicts(int number, MotionWords theirs) => new("StaffRecommendsOtherwise", FormattableString.Invariant(
+        $"In item {number}, staff recommend “{theirs.InWords().TrimEnd('.')}” on the same bill. ")
+        + "Recommend the same here, or first take the recommendation off that item.");
+
+    public static Refusal Disagree(int first, int second) => new("StaffRecommendationsDisagree", FormattableString.Invariant(
+        $"Items {first} and {second} would give different staff recommendations on the same bill. ")
+        + "Make them the same, or take the recommendation off one of them.");
+
+    /// <param name="was">Null for a new item. Other parts of an item that arrived with a contradiction can still be changed.</param>
+    internal static Refusal? ValidateWriting(MeetingPlan plan, AgendaItem? was, AgendaItem now)
+    {
+        if (was is not null && was.Text.Bill == now.Text.Bill && In(was) == In(now))
+            return null;
+        return Contradicting(plan.Items, now) is { } other ? Contradicts(plan.NumberOf(other.Item), In(other)!) : null;
+    }
+
+    /// <summary>An item that was carried over, or that takes staff's latest advice, can differ from one that someone wrote.</summary>
+    internal static Refusal? ValidatePosting(MeetingPlan plan, ImmutableArray<AgendaItem> items)
+    {
+        foreach (var item in items)
+        {
+            if (Contradicting(items, item) is { } other)
+                return Disagree(plan.NumberOf(item.Item), plan.NumberOf(other.Item));
+        }
+
+        return null;
+    }
+}
