@@ -4,10 +4,10 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Threads;
 
 /// <summary>A member who is recused from an item takes no part in its discussions, by any way in, until the item is finished.</summary>
-internal static class RecusedWriters
+public static class RecusedWriters
 {
     /// <summary>She can still take back what she said before.</summary>
-    public static Refusal? Validate(DiscussionThread state, ThreadCommand command, Actor.Person by, DecisionContext context)
+    internal static Refusal? Validate(DiscussionThread state, ThreadCommand command, Actor.Person by, DecisionContext context)
     {
         if (command.TakesBack)
             return null;
@@ -21,13 +21,27 @@ internal static class RecusedWriters
                    select (Meeting: known.Stream, Item: item);
         foreach (var (meeting, item) in hers)
         {
-            var isOnItsBill = item.Bill is not null && Subjects(state, command).Contains((item.Group, item.Bill));
-            var wasStartedForIt = startedFor?.Meeting.Stream == meeting && startedFor?.Item == item.Item;
-            if (isOnItsBill || wasStartedForIt || item.Threads.Contains(new ThreadId(context.To.Key)))
+            if (Covers(meeting, item, new(context.To.Key), Subjects(state, command), startedFor))
                 return ThreadRefusals.Recused(item.Title);
         }
 
         return null;
+    }
+
+    /// <summary>What this member would be told if she posted now, as far as one meeting is concerned; null if she may.</summary>
+    public static Refusal? ValidateWriter(MemberId writer, ThreadId id, ThreadFact thread, StreamId meeting, RoomFact room)
+    {
+        var hers = room.Recusals.Where(item => item.Members.Contains(writer));
+        var covering = hers.FirstOrDefault(item => Covers(meeting, item, id, [(thread.Group, thread.Bill)], thread.StartedFor));
+        return covering is null ? null : ThreadRefusals.Recused(covering.Title);
+    }
+
+    private static bool Covers(
+        StreamId meeting, ItemRecusals item, ThreadId thread, (GroupId Group, BillId? Bill)[] subjects, AgendaPlace? startedFor)
+    {
+        var isOnItsBill = item.Bill is not null && subjects.Contains((item.Group, item.Bill));
+        var wasStartedForIt = startedFor?.Meeting.Stream == meeting && startedFor?.Item == item.Item;
+        return isOnItsBill || wasStartedForIt || item.Threads.Contains(thread);
     }
 
     /// <summary>The thread's group and bill before the command and after it, so that she can't move her words to the item.</summary>

@@ -5,6 +5,7 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
+using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.SignalR;
 
 namespace CalCities.Collab.Api;
@@ -102,7 +103,17 @@ internal sealed class LiveHub(
         if (await grains.GetGrain<IAccessGrain>(caller.Member.Value).StateOf(caller.Credential ?? "") is var credential and (CredentialState.Ended or CredentialState.ReadToken))
             throw new HubException((credential is CredentialState.ReadToken ? KernelRefusals.TokenReadsOnly : KernelRefusals.SignedOut)
                 .Sentence);
+        if (kind is PresenceSignal.Writing && await IsRecusedFrom(stream))
+            return;
         await found.Signal(topics, stream, Member, kind, Context.ConnectionAborted);
+    }
+
+    private async Task<bool> IsRecusedFrom(StreamId stream)
+    {
+        var id = new ThreadId(stream.Key);
+        if (stream != id.Stream || await grains.FactOf(id) is not { } thread)
+            return false;
+        return await WritersRecusal.Find(grains, Member, id, thread.Group) is not null;
     }
 
     /// <summary>The messages of a topic, as far as this connection may still follow any; of no topic only that there is none.</summary>

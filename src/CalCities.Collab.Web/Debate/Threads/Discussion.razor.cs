@@ -41,6 +41,8 @@ public sealed partial class Discussion : LiveComponent
     private ElementReference postsElement;
     private PostId? postToFocus;
     private Refusal? draftRefusal;
+    private Refusal? recusal;
+    private bool isRecusalRead;
     private OwnConditions? ownConditions;
     private bool isMarkedUnread;
 
@@ -64,6 +66,7 @@ public sealed partial class Discussion : LiveComponent
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
     [Inject] private InboxReader Inbox { get; set; } = null!;
+    [Inject] private ILogger<Discussion> Logger { get; set; } = null!;
 
     private IDraftsAndMarksGrain Marks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
@@ -128,6 +131,8 @@ public sealed partial class Discussion : LiveComponent
         thread = await Watch(Thread, present: true);
         if (thread.View?.Head?.Group is { } group && group.KeepsOwnRecord() && thread.Viewer?.Profile.RoleIn(group) is not null)
             ownGroup = await Watch(group);
+        if (!isRecusalRead)
+            await ReadRecusal();
         Render();
     }
 
@@ -257,6 +262,8 @@ public sealed partial class Discussion : LiveComponent
             : Composer.PostOf(draft, model?.OwnStance ?? Stance.None) with { During = Meeting?.Meeting };
         var outcome = await Execute(Thread, draft.Command, command);
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
+        // The writing box now has the answer, so the note above it would be out of date or say the same.
+        recusal = null;
         if (outcome is Outcome.Recorded && edited is null)
             Meeting?.Posted?.Invoke(draft.Post);
         // The offer of conditions would cover her post.
@@ -276,7 +283,36 @@ public sealed partial class Discussion : LiveComponent
 
     private void SignalWriting()
     {
-        thread?.Signal(PresenceSignal.Writing);
         Meeting?.Writing?.Invoke();
+        _ = SignalUnlessRecused();
+    }
+
+    /// <summary>A recusal can begin or end while the page is open, so it is read again as she types.</summary>
+    private async Task SignalUnlessRecused()
+    {
+        var before = recusal;
+        await ReadRecusal();
+        if (recusal is null && !Gone.IsCancellationRequested)
+            thread?.Signal(PresenceSignal.Writing);
+        if (recusal != before)
+            Render();
+    }
+
+    /// <summary>The room needs none, since it shows a recused member no discussion.</summary>
+    private async Task ReadRecusal()
+    {
+        if (Meeting is not null || thread is not { View.Head: { } head, Viewer: { } viewer })
+            return;
+        if (!ThreadRights.MayWrite(viewer.Profile, head.Group))
+            return;
+        try
+        {
+            recusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
+            isRecusalRead = true;
+        }
+        catch (Exception failure) // The discussion works without the note, and her post is still checked when she sends it.
+        {
+            Logger.LogWarning(failure, "The recusals that concern {Thread} could not be read.", Thread);
+        }
     }
 }

@@ -166,6 +166,38 @@ public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared)
             () => Assert.Equal(supporters, stage.FindComponent<StanceBar>().Instance.Of.Total), Patience);
     }
 
+    [Fact]
+    public async Task A_recused_member_is_told_on_the_discussions_own_page_and_is_not_shown_as_writing()
+    {
+        await CallFirstItem();
+        var stage = await Open(chair);
+        var openBefore = await OpenDiscussion(ana);
+        await Act(ana, June, new MeetingCommand.Recuse(ana, 1, "I own a nursery"));
+
+        await IsTold(await OpenDiscussion(ana));
+        await Type(openBefore);
+        await IsTold(openBefore);
+        await Type(await OpenDiscussion(ben));
+        await stage.WaitForAssertionAsync(() => Assert.Matches("Biggs is writing", stage.Find("p.writing").TextContent), Patience);
+
+        await Act(chair, June, new MeetingCommand.CallItem(2));
+        await Type(openBefore);
+        await openBefore.WaitForAssertionAsync(() => Assert.Empty(openBefore.FindAll(".recused")), Patience);
+
+        static Task Type(IRenderedComponent<Discussion> page) => page.InvokeAsync(page.FindComponent<Composer>().Instance.OnTyping);
+
+        Task IsTold(IRenderedComponent<Discussion> page) => page.WaitForAssertionAsync(
+            () => Assert.Equal(ThreadRefusals.Recused("Trees").Sentence, page.Find(".recused").TextContent), Patience);
+    }
+
+    private async Task<IRenderedComponent<Discussion>> OpenDiscussion(MemberId member)
+    {
+        await SignIn(member);
+        var page = Render<Discussion>(given => given.Add(one => one.Thread, Main).Add(one => one.IsPage, true));
+        await page.WaitForElementAsync(".composer", Patience);
+        return page;
+    }
+
     private static async Task Press(IRenderedComponent<MeetingPage> page, string selector) =>
         await page.InvokeAsync(() => page.Find(selector).ClickAsync(new()));
 
