@@ -7,7 +7,8 @@ using CalCities.Collab.ToDos;
 namespace CalCities.Collab.StoredFiles;
 
 /// <summary>Posted files that the public can't download until someone has looked at their comments or other hidden parts.</summary>
-internal sealed class HeldFiles(UploadQueries uploads, FileStore files, LiveTopics topics, IGrainFactory grains) : IToDoSource
+internal sealed class HeldFiles(UploadQueries uploads, MeetingQueries meetings, FileStore files, LiveTopics topics, IGrainFactory grains)
+    : IToDoSource
 {
     public async IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page)
     {
@@ -26,13 +27,17 @@ internal sealed class HeldFiles(UploadQueries uploads, FileStore files, LiveTopi
     private async Task<List<HeldMeeting>> Find(CancellationToken cancel)
     {
         List<HeldMeeting> held = [];
-        foreach (var id in await uploads.MeetingsWithFilesToCheck())
+        var current = (await meetings.Current(cancel)).Rows.Select(row => row.Meeting).ToList();
+        foreach (var id in (await uploads.MeetingsWithFilesToCheck()).Union(current))
         {
             if (await PublicAgenda.Read(grains, id, reader: null) is not { } meeting)
                 continue;
             var count = 0;
             foreach (var file in PublicAgenda.FilesIn(meeting.Postings))
             {
+                // Searching every earlier release's PDF would take minutes after each start. Its download still searches it.
+                if (file is { Format: FileFormat.Pdf, HasEnclosures: null } && !current.Contains(id))
+                    continue;
                 if (await files.Uncleared(topics, id, file, cancel) != HiddenParts.None)
                     count++;
             }

@@ -71,6 +71,22 @@ public sealed partial class PacketTests
     }
 
     [Fact]
+    public async Task The_public_gets_the_comments_in_an_earlier_release_s_posted_PDF_only_after_the_chair_has_looked()
+    {
+        var noted = SomePdfs.Of(_ => ["/Annots [<</Subtype /Text /Contents (Our limit) /Rect [0 0 9 9]>>]"]);
+        await AttachUnchecked("Offer", FileFormat.Pdf, noted);
+        await AttachUnchecked("Report", FileFormat.Pdf, Report);
+        await Act(chair, June, new MeetingCommand.PostAgenda());
+
+        Assert.Equal(HttpStatusCode.Conflict, await anyone.StatusOf(AddressOf(noted)));
+        Assert.Equal(Report, await Bytes(anyone, AddressOf(Report)));
+        Assert.Contains("The public can’t download a posted file", await TextOf(chairs, "/inbox"), StringComparison.Ordinal);
+        await chairs.Press(await chairs.Read(PacketPage), "Give it to the public as it is: Offer.pdf");
+
+        Assert.Equal(noted, await Bytes(anyone, AddressOf(noted)));
+    }
+
+    [Fact]
     public async Task The_public_gets_an_earlier_release_s_speaker_notes_only_after_the_chair_has_looked()
     {
         const string Waiting = "The public can’t download a posted file";

@@ -121,7 +121,8 @@ internal sealed record DemoMeeting(
     private async Task<ICommand> Attach(int item, DemoFile file, DemoPlayer player)
     {
         var stored = await player.Store.SaveItemFile(Id, file.Name, FileFormat.Pdf, player.Files.Bytes(file.File), default);
-        return new MeetingCommand.AttachFile(item, stored with { IsReport = file.IsReport, IsPublic = file.IsPublic });
+        var described = stored with { IsReport = file.IsReport, IsPublic = file.IsPublic, HasEnclosures = false };
+        return new MeetingCommand.AttachFile(item, described);
     }
 
     private DemoAct ByChair(DateTimeOffset at, MeetingCommand command) => new(at, Presides, Stream, command);

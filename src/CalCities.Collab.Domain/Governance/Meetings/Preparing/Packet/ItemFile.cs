@@ -25,9 +25,9 @@ public sealed record ItemFile(MeetingId StoredIn, string Hash, string Name, File
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PdfReadability? Readability { get; init; }
 
-    /// <summary>True for a PDF in which the hub found comments or attached files when it was uploaded.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool HasEnclosures { get; init; }
+    /// <summary>Whether the hub found comments or attached files in a PDF when it was uploaded. Null if it didn't search it then.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? HasEnclosures { get; init; }
 
     /// <summary>The same on every item that has a copy of it.</summary>
     public UploadKey Key() => new(UploadKey.ItemFileKind(StoredIn.Value, Format), Hash);

@@ -44,11 +44,11 @@ internal static class ItemFiles
     public static Task<Takedown?> TakedownOf(this FileStore files, ItemFile file, CancellationToken cancel) =>
         files.TakedownOf(KindOf(file.StoredIn, file.Format), file.Hash, cancel);
 
-    /// <summary>Searching a PDF takes a process of its own, so that is done only at its upload.</summary>
+    /// <summary>Searching a PDF takes a process of its own, so what was found at its upload holds.</summary>
     public static async Task<HiddenParts> HiddenPartsOf(this FileStore files, ItemFile file, CancellationToken cancel)
     {
-        if (file.Format == FileFormat.Pdf)
-            return file.HasEnclosures ? HiddenParts.PdfEnclosures : HiddenParts.None;
+        if (file is { Format: FileFormat.Pdf, HasEnclosures: { } hasEnclosures })
+            return hasEnclosures ? HiddenParts.PdfEnclosures : HiddenParts.None;
         return await HiddenContent.In(file.Format, file.Hash, () => files.Read(file), cancel);
     }
 

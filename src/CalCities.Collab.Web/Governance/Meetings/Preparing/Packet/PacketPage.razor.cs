@@ -128,7 +128,7 @@ public sealed partial class PacketPage
         var hidden = HiddenParts.None;
         if (file is not null)
         {
-            hidden = await Files.SearchUncleared(Topics, MeetingId, file, Http.RequestAborted);
+            hidden = await Files.Uncleared(Topics, MeetingId, file, Http.RequestAborted);
             uncleared[file.Key()] = hidden;
         }
 
@@ -239,7 +239,8 @@ public sealed partial class PacketPage
         if (refusal is not null)
             return (null, refusal);
         var readability = format == FileFormat.Pdf ? PdfAccessibility.Of(content) : (PdfReadability?)null;
-        return (stored with { Readability = readability, HasEnclosures = hidden == HiddenParts.PdfEnclosures }, null);
+        var isSearchedPdf = format == FileFormat.Pdf && hidden != HiddenParts.PdfUnchecked;
+        return (stored with { Readability = readability, HasEnclosures = isSearchedPdf ? hidden != HiddenParts.None : null }, null);
     }
 
     private sealed record UploadInput(

@@ -16,20 +16,6 @@ internal static class PublicFileCheck
         this FileStore files, LiveTopics topics, MeetingId meeting, ItemFile file, CancellationToken cancel)
     {
         var parts = await files.HiddenPartsOf(file, cancel);
-        return await UnlessCleared(parts, topics, meeting, file, cancel);
-    }
-
-    /// <summary>The same before a file is made public. It also searches a PDF, whose upload may have recorded nothing.</summary>
-    public static async Task<HiddenParts> SearchUncleared(
-        this FileStore files, LiveTopics topics, MeetingId meeting, ItemFile file, CancellationToken cancel)
-    {
-        var parts = await HiddenContent.In(file.Format, file.Hash, () => files.Read(file), cancel);
-        return await UnlessCleared(parts, topics, meeting, file, cancel);
-    }
-
-    private static async Task<HiddenParts> UnlessCleared(
-        HiddenParts parts, LiveTopics topics, MeetingId meeting, ItemFile file, CancellationToken cancel)
-    {
         if (parts == HiddenParts.None)
             return parts;
         var decided = await topics.ReadAs(StoredFilesId.League, who: null, cancel);
