@@ -85,6 +85,24 @@ public sealed class ConsentItemTests
     }
 
     [Fact]
+    public void A_calendar_on_paper_adopts_no_item_without_a_recommendation_and_the_record_can_be_begun_again()
+    {
+        var begin = new BeginLateRecord(Starts, Starts.AddHours(1), Chair.Member);
+        var attendance = new ListLateAttendance([.. Seated.Select(one => new LateAttendee(one.Member, one.Member, false))], []);
+        var listed = FromCommittee().Do(Clerk, new PostAgenda()).At(Starts.AddDays(1)).Do(Clerk, begin).Do(Clerk, attendance);
+        var bare = listed.GivenBy(Clerk, new MeetingEvent.ItemChanged(new(2, Bare, "SB 54"), Byline.Of(Clerk.Profile, Eq)));
+        var adopt = new EnterLateItem(new(1, new LateVote(Starts.AddMinutes(30), OperativeWords.AdoptCalendar, Ana.Member, Ben.Member,
+            [.. Seated.Select(one => new LateBallot(one.Member, SeatVote.Yes))], "")));
+
+        Assert.Null(listed.RefusalOf(Clerk, adopt));
+        Assert.Contains("Item 2 recommends nothing, so the calendar can’t adopt it. Discard this record and begin it again",
+            bare.RefusalOf(Clerk, adopt)?.Sentence, StringComparison.Ordinal);
+
+        var again = bare.Do(Clerk, new DiscardLateRecord(bare.Plan().LateRecord!.Version)).Do(Clerk, begin).Do(Clerk, attendance);
+        Assert.Equal(ItemKind.Action, again.Do(Clerk, adopt).Plan().Find(2)!.Text.Kind);
+    }
+
+    [Fact]
     public void A_recommendation_that_is_withdrawn_during_the_meeting_takes_its_item_off_a_calendar_that_is_not_up()
     {
         var withdrawn = Begun(FromCommittee().Do(Clerk, new PostAgenda())).Do(By.Rule, Withdrawal);

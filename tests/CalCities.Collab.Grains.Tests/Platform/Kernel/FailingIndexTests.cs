@@ -1,19 +1,24 @@
 using System.Threading.Channels;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Kernel;
 
-/// <summary>The index of members is made to fail, or held up; every other index is the hub's own.</summary>
+/// <summary>The index of members or of discussions is made to fail, or held up; every other index is the hub's own.</summary>
 public sealed class FailingIndexTests
 {
     private static readonly Actor.Program Program = new("test");
 
     private readonly UnreliableIndex members = new(new MemberIndex());
+    private readonly UnreliableIndex threads = new(new ThreadIndex());
     private TestHub hub = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -152,12 +157,45 @@ public sealed class FailingIndexTests
     /// <summary>Search follows the others, and may always be a moment behind.</summary>
     private static LaggingIndex[] Foreground(FeedReached reached) => [.. reached.Lagging.Where(index => !index.IsBackground)];
 
-    private async Task<TestHub> Start(KeptDatabase database, bool waitsForLists = false) =>
+    [Fact]
+    public async Task While_the_list_of_discussions_fails_an_item_gets_none_from_it_and_no_policy_waits()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using var running = await Start(database, breaksThreads: true);
+        var (eq, june, bill) = (await hub.Found("eq", "Environmental Quality"), new MeetingId("june"), SomeBills.Number.Id);
+        var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair));
+        await hub.Dispatcher.Execute(new Actor.Program("import"), bill, new("bill"), new BillCommand.Observe(SomeBills.Observed), Cancel);
+        await Act(new ThreadId("first"), new ThreadCommand.Open(eq, bill, "Who waters them?", Readers.GroupOnly));
+        await Act(june, new MeetingCommand.Schedule(eq, "June", false, TestClock.Now.AddDays(7), new("Hall", "", "", "", true)));
+        await hub.CaughtUp();
+        threads.Fault = _ => throw new InvalidOperationException("A bug.");
+        await Act(new ThreadId("second"), new ThreadCommand.Open(eq, bill, "Who plants them?", Readers.GroupOnly));
+        await Act(june, new MeetingCommand.AddItem(new(ItemKind.Action, "Trees", bill, null, [])));
+
+        var policy = new Actor.Policy(FindDiscussionsWhenAgendaChanges.Name, null);
+        var outcome = await hub.Dispatcher.Execute(policy, june, new("find"), new MeetingCommand.FindDiscussions(1), Cancel);
+
+        Assert.IsType<Outcome.Recorded>(outcome);
+        Assert.Equal(["first"], await Column("select thread from threads_list"));
+        Assert.Empty((await hub.Grains.FactOf(june))!.Discussed);
+
+        async Task Act<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
+            Assert.IsType<Outcome.Recorded>(
+                await hub.Dispatcher.Execute(Caller.InProcess(chair), to, new(Guid.NewGuid().ToString("N")), command, Cancel));
+    }
+
+    private async Task<TestHub> Start(KeptDatabase database, bool waitsForLists = false, bool breaksThreads = false) =>
         hub = await TestHub.Start(database.ConnectionString, builder =>
         {
             var services = builder.Services;
             services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(MemberIndex)));
             services.AddSingleton<IIndex>(members);
+            if (breaksThreads)
+            {
+                services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(ThreadIndex)));
+                services.AddSingleton<IIndex>(threads);
+            }
+
             FaultyStore.Break(builder);
             if (waitsForLists)
                 builder.AddCatchingUp();
