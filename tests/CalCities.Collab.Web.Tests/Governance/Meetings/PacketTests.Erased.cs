@@ -43,7 +43,7 @@ public sealed partial class PacketTests
             Assert.Contains("Budget.pdf", events, StringComparison.Ordinal);
         });
         Assert.Equal("[]", await ChairsRecord(subject: "Settlement"));
-        foreach (var page in new[] { $"/meetings/{June}", $"/meetings/{June}/record", PacketPage, $"/agendas/{June}" })
+        foreach (var page in new[] { $"/meetings/{June}", $"/meetings/{June}/log", PacketPage, $"/agendas/{June}" })
             Assert.DoesNotContain("Settlement", await TextOf(chairs, page), StringComparison.Ordinal);
     }
 
