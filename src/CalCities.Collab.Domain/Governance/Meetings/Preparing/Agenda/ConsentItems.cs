@@ -59,10 +59,12 @@ public static class ConsentItems
         if (items.Select(context.Plan.Find).OfType<AgendaItem>().FirstOrDefault(LacksRecommendation) is not { } lacking)
             return null;
         var number = context.Plan.NumberOf(lacking.Item);
-        if (context.Plan.LateRecord is not null)
-            return BeginPaperAgain(number);
         return PullIt(number, isInVote: context.Session.Vote is not null);
     }
+
+    /// <summary>The same for a vote on the calendar that is entered from paper.</summary>
+    internal static Refusal? ValidateOnPaper(MeetingPlan plan, IEnumerable<AgendaItem> calendar) =>
+        calendar.FirstOrDefault(LacksRecommendation) is { } lacking ? BeginPaperAgain(plan.NumberOf(lacking.Item)) : null;
 
     /// <summary>Pulling it on paper would name a member who pulled nothing.</summary>
     private static Refusal BeginPaperAgain(int number) => new("ConsentItemRecommendsNothing", FormattableString.Invariant(

@@ -105,6 +105,10 @@ internal sealed class PaperSteps
         else if (!voters.SequenceEqual(record.Present.Keys, StringComparer.Ordinal))
             refusal = LateRecordRefusals.BallotsDontFit;
 
+        var calendar = meeting.ItsPlan.OnCalendar(Session).ToList();
+        if (calendar.Exists(item => item.Item == entry.Item))
+            refusal ??= ConsentItems.ValidateOnPaper(meeting.ItsPlan, calendar);
+
         var seats = vote.Ballots.ToLookup(ballot => ballot.Vote, ballot => ballot.Seat);
         DoAll(seats[SeatVote.Recused].Select(seat => new Recuse(seat, entry.Item, vote.Interest)));
         DoAll(seats[SeatVote.Absent].Select(seat => new StepOut(seat)));
