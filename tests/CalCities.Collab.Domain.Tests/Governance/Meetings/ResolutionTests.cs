@@ -16,13 +16,22 @@ public sealed class ResolutionTests
     /// <summary>Items 2 and 3 of the consent calendar are on SB 54 and on no bill; item 4 is on SB 54 and recommended: Support.</summary>
     private static FakeMeeting OnConsent { get; } = WithCalendar(Scheduled);
 
-    private static FakeMeeting WithCalendar(FakeMeeting scheduled) => Opened(scheduled
+    /// <summary>Only an earlier release could store two staff recommendations on one bill.</summary>
+    private static FakeMeeting WithCalendar(FakeMeeting scheduled)
+    {
+        var posted = PostedCalendar(scheduled);
+        var again = posted.Plan().Find(4)!;
+        var opposing = again with { Text = again.Text with { Recommends = OpposeIt } };
+        var stored = posted.GivenBy(Clerk, new MeetingEvent.ItemChanged(opposing, Byline.Of(Clerk.Profile, Eq)));
+        return Opened(stored.Do(Clerk, new MeetingCommand.OpenRoll(Eq)));
+    }
+
+    private static FakeMeeting PostedCalendar(FakeMeeting scheduled) => scheduled
         .Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Informational, "Welcome")))
         .Do(Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Consent, "Solid waste", Sb54, SupportIt, [])))
         .Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Consent, "Work program")))
-        .Do(Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Consent, "Solid waste, again", Sb54, OpposeIt, [])))
-        .Do(Clerk, new MeetingCommand.PostAgenda())
-        .Do(Clerk, new MeetingCommand.OpenRoll(Eq)));
+        .Do(Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Consent, "Solid waste, again", Sb54, SupportIt, [])))
+        .Do(Clerk, new MeetingCommand.PostAgenda());
 
     [Fact]
     public void An_adopted_main_motion_says_what_it_means_for_its_bill() =>

@@ -50,6 +50,16 @@ public sealed class StaffRecommendationTests
         Assert.Equal([SupportIt, SupportIt], Published(carried.Do(Clerk, new ChangeItem(2, Supporting))));
     }
 
+    [Fact]
+    public void Two_carried_items_that_differ_are_corrected_one_at_a_time()
+    {
+        var corrected = One.Do(By.Rule, new AddItem(Opposing) { Source = "carried:may:4" })
+            .Do(By.Rule, new AddItem(Opposing) { Source = "carried:may:5" })
+            .Do(Clerk, new ChangeItem(2, Supporting)).Do(Clerk, new ChangeItem(3, Supporting));
+
+        Assert.Equal([SupportIt, SupportIt, SupportIt], Published(corrected));
+    }
+
     private static MotionWords?[] Published(FakeMeeting meeting) =>
         [.. meeting.Do(Clerk, new PostAgenda()).Plan().Published.Select(item => item.Text.Recommends)];
 }

@@ -38,6 +38,22 @@ public sealed partial class League
             Seen.Add(new("Staff’s recommendation is dropped", $"{changed.Title} is on the consent calendar without it."));
     }
 
+    /// <summary>An agenda isn't posted with two staff recommendations on a bill, so the clerk gives its items the first.</summary>
+    private void SettleRecommendations(MeetingId meeting)
+    {
+        var recommending = View(meeting).Plan!.Items.Where(item => StaffRecommendations.In(item) is not null || item.Text.PublishesAdvice);
+        foreach (var onBill in recommending.GroupBy(item => item.Text.Bill))
+        {
+            var words = onBill.Select(StaffRecommendations.In).FirstOrDefault(own => own is not null);
+            foreach (var item in onBill.Where(one => words is not null && one.Text.Recommends != words))
+            {
+                var settled = item.Text with { Recommends = words, PublishesAdvice = false };
+                if (Try(meeting.Stream, new MeetingCommand.ChangeItem(item.Item, settled), Clerk))
+                    Tell($"The clerk of {meeting} changes staff’s recommendation in {item.Text.Title}.");
+            }
+        }
+    }
+
     private void StoreOldConsent(MeetingId meeting, int how)
     {
         var title = FormattableString.Invariant($"Topic {Model.Written.Count + 1}");

@@ -65,6 +65,7 @@ public sealed partial class League
             Must(meeting.Stream, new MeetingCommand.Rearrange("Regular meeting", Hub.Now.AddDays(4), Hall), Clerk);
         if (writesAnItem && !Business(View(meeting)).Any())
             WriteItem(meeting, which: 0, how: 0);
+        SettleRecommendations(meeting);
         Try(meeting.Stream, new MeetingCommand.PostAgenda(), Clerk);
         Hub.WaitUntil(View(meeting).Plan!.Starts);
         return meeting;

@@ -28,12 +28,18 @@ public static class StaffRecommendations
         $"Items {first} and {second} would give different staff recommendations on the same bill. ")
         + "Make them the same, or take the recommendation off one of them.");
 
-    /// <param name="was">Null for a new item. Other parts of an item that arrived with a contradiction can still be changed.</param>
+    /// <summary>Where items arrived with a contradiction, each can keep its recommendation or take another's, until they agree.</summary>
+    /// <param name="was">Null for a new item.</param>
     internal static Refusal? ValidateWriting(MeetingPlan plan, AgendaItem? was, AgendaItem now)
     {
+        if (Contradicting(plan.Items, now) is not { } other)
+            return null;
         if (was is not null && was.Text.Bill == now.Text.Bill && In(was) == In(now))
             return null;
-        return Contradicting(plan.Items, now) is { } other ? Contradicts(plan.NumberOf(other.Item), In(other)!) : null;
+        var others = plan.Items.Where(item => item.Item != now.Item && item.Text.Bill == now.Text.Bill);
+        if (was is not null && others.Any(item => In(item) is { } theirs && !Differ(In(now)!, theirs)))
+            return null;
+        return Contradicts(plan.NumberOf(other.Item), In(other)!);
     }
 
     /// <summary>An item that was carried over, or that takes staff's latest advice, can differ from one that someone wrote.</summary>
