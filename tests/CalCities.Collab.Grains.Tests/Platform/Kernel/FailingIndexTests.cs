@@ -7,6 +7,7 @@ using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -173,7 +174,8 @@ public sealed class FailingIndexTests
         await Act(june, new MeetingCommand.AddItem(new(ItemKind.Action, "Trees", bill, null, [])));
 
         var policy = new Actor.Policy(FindDiscussionsWhenAgendaChanges.Name, null);
-        var outcome = await hub.Dispatcher.Execute(policy, june, new("find"), new MeetingCommand.FindDiscussions(1), Cancel);
+        var outcome = await hub.Services.GetRequiredService<CommandDispatcher>()
+            .Execute<MeetingCommand>(policy, june.Stream, new("find"), new MeetingCommand.FindDiscussions(1), Cancel);
 
         Assert.IsType<Outcome.Recorded>(outcome);
         Assert.Equal(["first"], await Column("select thread from threads_list"));

@@ -1,10 +1,13 @@
+using System.Threading.Channels;
 using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Meetings;
 
@@ -170,19 +173,36 @@ public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared)
     public async Task A_recused_member_is_told_on_the_discussions_own_page_and_is_not_shown_as_writing()
     {
         await CallFirstItem();
-        var stage = await Open(chair);
+        var cancel = Xunit.TestContext.Current.CancellationToken;
+        var changes = Channel.CreateUnbounded<bool>();
+        await using var stage = await Services.GetRequiredService<LiveTopics>().Watch(Main, chair, Refresh, present: true, cancel);
         var openBefore = await OpenDiscussion(ana);
         await Act(ana, June, new MeetingCommand.Recuse(ana, 1, "I own a nursery"));
 
-        await IsTold(await OpenDiscussion(ana));
         await Type(openBefore);
         await IsTold(openBefore);
-        await Type(await OpenDiscussion(ben));
-        await stage.WaitForAssertionAsync(() => Assert.Matches("Biggs is writing", stage.Find("p.writing").TextContent), Patience);
+        stage.Signal(PresenceSignal.Writing);
+        await UntilWriting(chair);
+        Assert.DoesNotContain(new PresenceSignal(ana, PresenceSignal.Writing), stage.Presence);
+        await IsTold(await OpenDiscussion(ana));
 
         await Act(chair, June, new MeetingCommand.CallItem(2));
         await Type(openBefore);
+        await UntilWriting(ana);
         await openBefore.WaitForAssertionAsync(() => Assert.Empty(openBefore.FindAll(".recused")), Patience);
+
+        Task Refresh(Action take)
+        {
+            take();
+            changes.Writer.TryWrite(true);
+            return Task.CompletedTask;
+        }
+
+        async Task UntilWriting(MemberId member)
+        {
+            while (!stage.Presence.Contains(new(member, PresenceSignal.Writing)))
+                await changes.Reader.ReadAsync(cancel).AsTask().WaitAsync(Patience, cancel);
+        }
 
         static Task Type(IRenderedComponent<Discussion> page) => page.InvokeAsync(page.FindComponent<Composer>().Instance.OnTyping);
 
