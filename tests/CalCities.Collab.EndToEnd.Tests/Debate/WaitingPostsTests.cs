@@ -25,7 +25,6 @@ public sealed class WaitingPostsTests(DemonstrationHub hub, Chromium chromium)
         await PostAndTypeOver("The last word.");
 
         await Expect(page.Locator(".waiting .refusal")).ToContainTextAsync("“@Nobody Here” won’t be told");
-        await page.ScreenshotAsync(new() { Path = "/tmp/team/shots/agenda/held.png" });
         await Expect(writer.WritingBox()).ToHaveValueAsync("The last word.");
         await Press(writer, "Post again");
         await writer.PostButton().ClickAsync();
