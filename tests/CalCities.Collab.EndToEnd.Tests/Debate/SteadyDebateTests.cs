@@ -60,14 +60,7 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
         await using var committee = await SmallCommittee.Found(hub.Address);
         await using var reader = await chromium.Visit(hub.Address, new(width, height));
         await reader.Page.AddInitScriptAsync(Taps);
-        await reader.SignIn(SmallCommittee.Members[3].Value, "/meetings/none");
-        await committee.Meet(SmallCommittee.Moment.Seconded, reader);
-        await reader.WritingBox().FillAsync("Who pays for the bins?");
-        await reader.PostButton().ClickAsync();
-        var discussion = reader.Page.Locator(".in-meeting");
-        var thread = new ThreadId((await discussion.GetAttributeAsync("data-topic"))!.Split('/')[1]);
-        await using var debate = await FastDebate.Start(hub.Address, posts: 2, thread);
-        await discussion.EvaluateAsync("part => part.scrollIntoView({ block: 'center', behavior: 'instant' })");
+        await using var debate = await DebateInMeeting(committee, reader);
         var (vote, isOpen) = (0, false);
 
         await Tap(reader, random => random.Next(6) == 0 ? OpenOrVoid() : Arrive(debate, random, withCards: false));
@@ -81,6 +74,41 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
             await committee.Do(isOpen ? new MeetingCommand.OpenVote(1, VoteMethod.RollCall) : new MeetingCommand.VoidVote(vote, "Again"));
             return isOpen ? "#ballot" : ".vote:not(.due)";
         }
+    }
+
+    [Fact]
+    public async Task A_post_that_gets_shorter_moves_nothing_at_the_end_of_a_meetings_discussion()
+    {
+        await using var committee = await SmallCommittee.Found(hub.Address);
+        await using var reader = await chromium.Visit(hub.Address, new(1400, 900));
+        await using var debate = await DebateInMeeting(committee, reader);
+        var page = reader.Page;
+        await page.Locator(await debate.Post()).WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await page.Locator(await debate.Post(sentences: 2)).WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await page.Locator(".thread-posts").EvaluateAsync("posts => posts.scrollTo({ top: 1e6, behavior: 'instant' })");
+        await Settle(page);
+        var reply = page.Locator("#post-p3 [data-local=reply]");
+        var before = await reply.BoundingBoxAsync();
+
+        await page.Locator(await debate.Edit(4, sentences: 0)).WaitForAsync();
+
+        await Settle(page);
+        Assert.Equivalent(before, await reply.BoundingBoxAsync());
+        await reader.Leave();
+    }
+
+    /// <summary>The reader is in the meeting, with its discussion in sight. It has her post and two others.</summary>
+    private async Task<FastDebate> DebateInMeeting(SmallCommittee committee, Visitor reader)
+    {
+        await reader.SignIn(SmallCommittee.Members[3].Value, "/meetings/none");
+        await committee.Meet(SmallCommittee.Moment.Seconded, reader);
+        await reader.WritingBox().FillAsync("Who pays for the bins?");
+        await reader.PostButton().ClickAsync();
+        var discussion = reader.Page.Locator(".in-meeting");
+        var thread = new ThreadId((await discussion.GetAttributeAsync("data-topic"))!.Split('/')[1]);
+        var debate = await FastDebate.Start(hub.Address, posts: 2, thread);
+        await discussion.EvaluateAsync("part => part.scrollIntoView({ block: 'center', behavior: 'instant' })");
+        return debate;
     }
 
     /// <param name="arrive">Makes something happen, and returns a selector that matches once the page has it.</param>
@@ -101,7 +129,11 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
             {
                 // Each tap was aimed before all that has arrived in its round, and comes right after the last of that.
                 if (random.Next(5) < 2)
+                {
+                    // An edit that overtook her Agree would have it refused, and a refusal rightly moves the page.
+                    await Expect(page.Locator("[data-press][aria-busy]")).ToHaveCountAsync(0);
                     await page.Locator(await arrive(random)).WaitForAsync(new() { State = WaitForSelectorState.Attached });
+                }
                 await page.EvaluateAsync("[isTapping, arrived, pressedAt] = [true, null, performance.now()]");
                 await page.Mouse.ClickAsync(x, y);
                 var arrived = await page.EvaluateAsync<string?>("[arrived, isTapping = false, pressedAt = null][0]");

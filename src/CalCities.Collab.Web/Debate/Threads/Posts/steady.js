@@ -283,11 +283,21 @@ export class Steady {
      * @param {number} more
      */
     makeRoom(more) {
+        if (this.scrollsItself) this.keepScrollPosition();
         if (!this.section.matches('.debate')) return;
         const spare = Math.max(0, document.documentElement.scrollHeight - innerHeight - this.scroller.scrollTop);
         const height = Math.floor(boxOf(this.column).height - spare + more);
         const wanted = spare - more < innerHeight ? `max(${height}px, var(--window, 0px))` : '';
         if (this.column.style.minHeight !== wanted) this.column.style.minHeight = wanted;
+    }
+
+    /** A meeting's posts scroll in a box. At its end, a post that got shorter would pull all earlier ones down. */
+    keepScrollPosition() {
+        const room = /** @type {HTMLElement} */ (this.column.querySelector('.room'));
+        const { scrollHeight, clientHeight, scrollTop } = this.column;
+        const spare = Math.max(0, scrollHeight - clientHeight - Math.floor(scrollTop));
+        const wanted = scrollTop > 0 ? `${Math.max(0, Math.round(boxOf(room).height) - spare)}px` : '';
+        if (room.style.minHeight !== wanted) room.style.minHeight = wanted;
     }
 
     /** Scrolls, at the reader's wish, so that an element begins so far down the window. @param {Element} element @param {number} top */
