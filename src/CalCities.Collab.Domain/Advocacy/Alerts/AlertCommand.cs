@@ -34,7 +34,7 @@ public abstract record AlertCommand : ICommand
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CallScript? Script { get; init; }
 
-        /// <summary>Staff's own subject for its notice and email.</summary>
+        /// <summary>Staff's own subject for its page and email.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Subject { get; init; }
 

@@ -39,7 +39,7 @@ public abstract record AlertEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public CallScript? Script { get; init; }
 
-        /// <summary>Staff's own subject for its notice and email.</summary>
+        /// <summary>Staff's own subject for its page and email.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Subject { get; init; }
 

@@ -14,7 +14,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 
     public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 5;
+    public static int Version => 6;
 
     public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
@@ -22,7 +22,6 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         return recorded.Event switch
         {
             AlertEvent.Called e => Call(subject, view.Number, view.Find(e.Alert)!),
-            AlertEvent.Reworded e => [Reword(subject, view.Number, view.Find(e.Alert)!, e)],
             AlertEvent.DeadlineSet e => NotifyDeadline(subject, view.Number, view.Find(e.Alert)!),
             AlertEvent.Answered e when recorded.Actor.Member is { } member => Answer(subject, view.Find(e.Alert)!, member),
             AlertEvent.AnswerTakenBack e when recorded.Actor.Member is { } member => [new Leave(SendersOf(view.Find(e.Alert)!, member))],
@@ -45,40 +44,36 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
     public static Alert? AlertOf(Notice notice, AlertView view) =>
         view.Alerts.FirstOrDefault(alert => notice.Key.StartsWith($"{KeyOf(alert)}/", StringComparison.Ordinal));
 
+    /// <summary>Whether a notice of the type <see cref="Called"/> tells of a changed deadline, and not of the alert itself.</summary>
+    public static bool IsNewDeadline(Notice notice) => notice.Sentence == NewDeadline(notice.Title);
+
+    /// <summary>
+    /// A notice has none of staff's words, since a reader's city may hold another position, and these rules can't know that. The email,
+    /// to-do and page are written for each reader.
+    /// </summary>
     private static Notice NoticeOf(SubjectId subject, string number, Alert alert) =>
-        new(Called, subject, number, alert.Subject ?? UsualSubject(number, alert.Request.Kind), $"/alerts/{alert.Request.Bill}")
+        new(Called, subject, number, UsualSubject(number, alert.Request.Kind), $"/alerts/{alert.Request.Bill}")
         {
-            Excerpt = ExcerptOf(alert),
+            Excerpt = Alert.InWords(alert.Due, alert.Script is null ? "Open it to see what to do." : "Open it to see what to say."),
             Key = DeadlineKeyOf(alert),
             Due = alert.Due,
         };
 
-    /// <summary>A caller's city may have its own position, so what to say is left to her script.</summary>
-    private static string ExcerptOf(Alert alert)
-    {
-        var ask = alert.Script is null ? alert.Ask : "Open it to see what to say.";
-        return Notice.Shorten(PlainText.Line(Alert.InWords(alert.Due, ask)));
-    }
+    private static string NewDeadline(string number) => $"The deadline of the league’s request on {number} has changed.";
 
     private static NoticeAction[] Call(SubjectId subject, string number, Alert alert)
     {
         var notice = NoticeOf(subject, number, alert);
-        if (alert.Script is null || alert.Subject is not null)
+        if (alert.Script is null)
             return [JoinAsked(alert), new Notify(AskedBy(alert), notice)];
         var tells = alert.Members.GroupBy(one => NamesOf(one.Calls!.Value), one => one.Member, StringComparer.Ordinal).Select(callers =>
             new Notify(Audience.Of(callers), notice with { Sentence = $"The league asks you to call {callers.Key} about {number}." }));
         return [JoinAsked(alert), .. tells];
     }
 
-    private static Revise Reword(SubjectId subject, string number, Alert alert, AlertEvent.Reworded e)
-    {
-        var notice = NoticeOf(subject, number, alert);
-        return new(subject, KeyOf(alert), notice.Excerpt) { Sentence = e.Subject is null ? null : notice.Sentence };
-    }
-
     private static NoticeAction[] NotifyDeadline(SubjectId subject, string number, Alert alert)
     {
-        var notice = NoticeOf(subject, number, alert) with { Sentence = $"The deadline of the league’s request on {number} has changed." };
+        var notice = NoticeOf(subject, number, alert) with { Sentence = NewDeadline(number) };
         return [new Retract(subject, KeyOf(alert)), new Notify(AskedBy(alert), notice)];
     }
 

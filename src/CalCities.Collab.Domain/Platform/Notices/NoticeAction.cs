@@ -56,11 +56,7 @@ public abstract record NoticeAction
     public sealed record NotifySaved(Audience To, string List) : NoticeAction;
 
     /// <summary>Replaces the excerpt of the notices under a key.</summary>
-    public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction
-    {
-        /// <summary>Set to replace their sentence too.</summary>
-        public string? Sentence { get; init; }
-    }
+    public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction;
 
     /// <summary>Gives all of a subject's notices its new title, also where their sentences quote it, and its new readers.</summary>
     public sealed record Relabel(SubjectId Subject, string Title, bool IsForGroupOnly) : NoticeAction

@@ -39,8 +39,6 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                 break;
             case NoticeAction.Revise revise:
                 Change(revise.Subject, revise.Key, "excerpt = @text", revise.Excerpt);
-                if (revise.Sentence is not null)
-                    Change(revise.Subject, revise.Key, "sentence = @text", revise.Sentence);
                 break;
             case NoticeAction.Relabel relabel:
                 Relabel(relabel);

@@ -41,15 +41,19 @@ internal sealed class AlertEmails(LiveTopics topics, CityActionQueries actions) 
             return null;
         var legislature = await topics.Legislature(CancellationToken.None);
         var recorded = await RecordedPosition(id, reader.Viewer);
+        var isOnlyTheAlert = rows is [var only] && !AlertNotices.IsNewDeadline(only.Notice);
+        var heading = usual.Heading;
         List<MailBlock> blocks = [];
         foreach (var alert in open)
         {
             var own = recorded?.IfDifferent(alert.Words, bill?.Prints ?? []);
+            if (isOnlyTheAlert && own is null)
+                heading = alert.Subject ?? heading;
             blocks.AddRange(own is null ? Request(alert.Words, alert.Ask, alert.Due) : [OwnRequest(alert, own)]);
             blocks.AddRange(CallCard(alert, own, reader, legislature));
         }
 
-        return usual with { Blocks = [.. blocks], Button = Button(open, reader) };
+        return usual with { Heading = heading, Blocks = [.. blocks], Button = Button(open, reader) };
     }
 
     /// <summary>It leaves out staff's words, which ask for what the reader's city doesn't want.</summary>

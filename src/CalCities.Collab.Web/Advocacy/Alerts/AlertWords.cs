@@ -24,9 +24,10 @@ internal static class AlertWords
     };
 
     /// <summary>Staff's subject, or else what it asks for.</summary>
-    public static string Title(Alert alert, string number) => alert switch
+    /// <param name="own">The position of the reader's city, if it is not the alert's. Staff's subject is then not for her.</param>
+    public static string Title(Alert alert, string number, MotionWords? own = null) => alert switch
     {
-        { Subject: { } subject } => subject,
+        { Subject: { } subject } when own is null => subject,
         { Letter: { } letter } => $"Write to {letter.To} about {number}",
         { Script: not null } => $"Call about {number}",
         _ => $"Act on {number}",

@@ -107,13 +107,13 @@ public sealed class AlertEndTests
 
     [Theory]
     [InlineData("Letters by noon", "Letters by noon")]
-    [InlineData("", "The league asks your city for a letter on AB 9.")]
-    public void A_corrected_subject_reaches_the_notice(string subject, string sentence)
+    [InlineData("", null)]
+    public void A_subject_can_be_corrected_or_removed(string subject, string? expected)
     {
         var reworded = Ready.When(Ask with { Subject = "Leters" }, Staff).After
             .When(new AlertCommand.Reword(1, Ask.Ask, "") { Subject = subject }, Staff).After;
 
-        Assert.Equal(sentence, AlertNotices.When(reworded.Log[^1], reworded.State).OfType<NoticeAction.Revise>().Single().Sentence);
+        Assert.Equal(expected, reworded.State.Alerts.Single().Subject);
     }
 
     [Fact]

@@ -40,6 +40,20 @@ public sealed class CallRulesTests
         Asked.When(new AlertCommand.Reword(1, "Ask for an aye.", "Three."), Staff).After
             .AsksBeforeReplacing("Ask for an aye.\nThree.", Staff, seen => new AlertCommand.Reword(1, "Ask.", "Four.") { Replaces = seen });
 
+    [Theory]
+    [InlineData(true, "The league asks you to call Uno Primero about AB 9.", "Open it to see what to say.")]
+    [InlineData(false, "The league asks you to act on AB 9 and report back.", "Open it to see what to do.")]
+    public void A_notice_has_none_of_staffs_words_since_her_city_may_disagree(bool isCall, string sentence, string excerpt)
+    {
+        var call = isCall ? Ask with { Members = [Ask.Members[0]] } : Ask with { Script = null, Members = [new(new("davis"), "")] };
+        var asked = Ready.When(call with { Subject = "Please vote yes" }, Staff).After;
+
+        var notice = AlertNotices.When(asked.Log[^1], asked.State).OfType<NoticeAction.Notify>().Single().Notice;
+
+        Assert.Equal(sentence, notice.Sentence);
+        Assert.Equal(Alert.InWords(Ask.Due, excerpt), notice.Excerpt);
+    }
+
     [Fact]
     public void A_new_deadline_asks_before_it_replaces_a_colleagues() => Asked.AsksBeforeReplacing(
         California.DateAndTime(Ask.Due), Staff, seen => new AlertCommand.SetDeadline(1, Ask.Due.AddHours(1)) { Replaces = seen });

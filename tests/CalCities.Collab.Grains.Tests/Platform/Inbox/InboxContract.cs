@@ -533,7 +533,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         {
             var told = Assert.Single(await Of(who), row => row.Type == AlertNotices.Called);
             Assert.Equal(("AB 9001", InboxKind.Alerts, Soon), (told.Notice.Title, told.Kind, told.Due));
-            Assert.EndsWith(": Call your senator.", told.Excerpt, StringComparison.Ordinal);
+            Assert.EndsWith(": Open it to see what to do.", told.Excerpt, StringComparison.Ordinal);
         }
 
         var asked = hub!.Services.GetRequiredService<AlertQueries>();

@@ -47,6 +47,27 @@ public sealed class OwnPositionTests : HearingMailHost
         Assert.Contains(Differs, await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, "The league asks you to call Assemblymember for District 4 about AB 9001.", "Call about AB 9001")]
+    [InlineData(false, "The league asks you to act on AB 9001 and report back.", "Act on AB 9001")]
+    public async Task Staffs_subject_and_words_reach_only_cities_that_agree(bool isCall, string sentence, string title)
+    {
+        const string Subject = "Please vote no on AB 9001";
+        await Record(Position.Support);
+        var other = await Mayor("Woodland", MailChoices.Usual);
+        var call = CallTo(isCall, mayor, other) with { Subject = Subject };
+
+        await Do(Staff, AlertId.Of(bill), call);
+
+        Assert.Equal([sentence, Subject], (await Sent()).Select(mail => mail.Subject));
+        using var davis = await Host.Browser(mayor);
+        using var woodland = await Host.Browser(other);
+        Assert.Equal([title], (await davis.Read($"/alerts/{bill}")).Says("#alert-1"));
+        Assert.Equal([title], (await davis.Read($"/bills/{bill}")).Says("#alerts + ul a"));
+        Assert.Equal([Subject], (await woodland.Read($"/alerts/{bill}")).Says("#alert-1"));
+        Assert.Equal([Subject], (await woodland.Read($"/bills/{bill}")).Says("#alerts + ul a"));
+    }
+
     [Fact]
     public async Task The_league_clerks_copy_of_a_call_leaves_out_a_position_that_no_letter_has_sent()
     {
@@ -125,12 +146,15 @@ public sealed class OwnPositionTests : HearingMailHost
         return await program.GetStringAsync($"/api/v1/{path}");
     }
 
-    private Task AskForCalls()
+    private Task AskForCalls() => Do(Staff, AlertId.Of(bill), CallTo(isCall: true, mayor));
+
+    private static AlertCommand.Call CallTo(bool isCall, params MemberId[] members)
     {
-        var asked = new AskedMember(mayor, "") { Calls = [new(new("4"), Legislator)] };
-        return Do(Staff, AlertId.Of(bill), new AlertCommand.Call("Ask for a no.", California.At(Monday, new(23, 0)), ["Davis"], [asked])
+        ImmutableArray<CallTarget>? targets = isCall ? [new(new("4"), Legislator)] : null;
+        var asked = members.Select(member => new AskedMember(member, "") { Calls = targets });
+        return new("Ask for a no.", California.At(Monday, new(23, 0)), ["Davis"], [.. asked])
         {
-            Script = new(SomeCommittee.Code, "Assembly Local Government Committee", "Trees cost."),
-        });
+            Script = isCall ? new(SomeCommittee.Code, "Assembly Local Government Committee", "Trees cost.") : null,
+        };
     }
 }
