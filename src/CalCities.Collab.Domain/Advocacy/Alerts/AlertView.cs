@@ -40,6 +40,7 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
             {
                 City = Profile.HomeOf(e.Home, e.By.City),
                 Own = e.Own,
+                FirstAt = alert.ReportOf(recorded.Actor.Member.Value, e.Legislator)?.FirstAt ?? recorded.Time,
             })),
         AlertEvent.CallTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value, e)),
         AlertEvent.Voted e => view.With(e.Alert, alert => alert with { Result = e.Result }),
@@ -154,6 +155,11 @@ public sealed record AlertResponse(AlertAnswer Done, CityId? City, DateTimeOffse
 {
     /// <inheritdoc cref="AlertEvent.CallReported.Own"/>
     public MotionWords? Own { get; init; }
+
+    /// <summary>Nobody recorded which position it was for, so it counts for none.</summary>
+    public bool IsUnclear { get; init; }
+
+    public bool IsForLeague() => Own is null && !IsUnclear;
 }
 
 /// <summary>A division's answers to an alert.</summary>
@@ -162,14 +168,21 @@ public sealed record DivisionAnswers(string Division, int Asked, ImmutableDictio
     /// <summary>How many acted for their city's own position. They are not in <see cref="Done"/>.</summary>
     public int ForOwnPosition { get; init; }
 
-    public int Answered => Done.Values.Sum() + ForOwnPosition;
+    /// <summary>How many acted for a position that wasn't recorded. They are not in <see cref="Done"/> either.</summary>
+    public int Unclear { get; init; }
+
+    public int Answered => Done.Values.Sum() + ForOwnPosition + Unclear;
 
     /// <param name="responses">One for each who was asked, and null for those who haven't answered.</param>
     internal static DivisionAnswers Of(string division, List<AlertResponse?> responses)
     {
-        var isOwn = responses.OfType<AlertResponse>().ToLookup(response => response.Own is not null);
-        var done = isOwn[false].CountBy(response => response.Done).ToImmutableDictionary();
-        return new(division, responses.Count, done) { ForOwnPosition = isOwn[true].Count() };
+        var given = responses.OfType<AlertResponse>().ToList();
+        var done = given.Where(response => response.IsForLeague()).CountBy(response => response.Done).ToImmutableDictionary();
+        return new(division, responses.Count, done)
+        {
+            ForOwnPosition = given.Count(response => response.Own is not null),
+            Unclear = given.Count(response => response.IsUnclear),
+        };
     }
 }
 

@@ -34,6 +34,9 @@ public sealed record CallReport(MemberId Member, LegislatorId Legislator, Heard 
 
     /// <inheritdoc cref="AlertEvent.CallReported.Own"/>
     public MotionWords? Own { get; init; }
+
+    /// <summary>When the call was first reported. At moves when a note is added.</summary>
+    public DateTimeOffset FirstAt { get; init; }
 }
 
 /// <summary>The roll call that an alert was about, with the votes of the legislators who were to be called.</summary>

@@ -32,6 +32,12 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     /// <summary>It spoke for the city's own position, not the league's.</summary>
     public bool IsOwn { get; init; }
 
+    /// <summary>Nobody recorded which position it was for, so it counts for none. Words are then only those of its alert.</summary>
+    public bool IsUnclear { get; init; }
+
+    /// <summary>Set where it says something else than the response that it comes from: the time of that response.</summary>
+    public DateTimeOffset? Corrects { get; init; }
+
     /// <summary>Whom they called or met. Empty means the city's own legislators.</summary>
     public ImmutableArray<LegislatorId> Legislators { get; init; } = [];
 
@@ -49,20 +55,28 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
         };
 
     /// <summary>What one member has told an alert that they did.</summary>
-    public static IEnumerable<CityAction> Of(Alert alert, MemberId member)
+    public static IEnumerable<ReportedAction> Of(Alert alert, MemberId member)
     {
         var calls = alert.Reports.Where(report => report.Member == member && report.City is not null).ToList();
         foreach (var call in calls)
-            yield return New(CityActionKind.Call, call.City!.Value, call.At, call.Own) with { Legislators = [call.Legislator] };
+        {
+            var action = New(CityActionKind.Call, call.City!.Value, call.At, call.Own) with { Legislators = [call.Legislator] };
+            yield return new(action, call.FirstAt, call.At);
+        }
+
         if (alert.Answers.GetValueOrDefault(member.Value) is not { City: { } city } answer)
             yield break;
         ImmutableArray<LegislatorId> targets = [.. alert.TargetsOf(member).Select(target => target.Legislator)];
-        if (answer.Done == AlertAnswer.LetterSent)
-            yield return New(CityActionKind.Letter, city, answer.At, answer.Own) with { To = alert.Letter?.To };
-        else if (answer.Done == AlertAnswer.Met)
-            yield return New(CityActionKind.Meeting, city, answer.At, answer.Own) with { Legislators = targets };
-        else if (answer.Done == AlertAnswer.Called && calls.Count == 0)
-            yield return New(CityActionKind.Call, city, answer.At, answer.Own) with { Legislators = targets };
+        var answered = answer.Done switch
+        {
+            AlertAnswer.LetterSent => New(CityActionKind.Letter, city, answer.At, answer.Own) with { To = alert.Letter?.To },
+            AlertAnswer.Met => New(CityActionKind.Meeting, city, answer.At, answer.Own) with { Legislators = targets },
+            AlertAnswer.Called when calls.Count == 0 =>
+                New(CityActionKind.Call, city, answer.At, answer.Own) with { Legislators = targets },
+            _ => null,
+        };
+        if (answered is not null)
+            yield return new(answered, answer.At, answer.At);
 
         CityAction New(CityActionKind kind, CityId of, DateTimeOffset at, MotionWords? own) =>
             new(of, alert.Request.Bill, kind, California.Day(at), own ?? alert.Words)
@@ -94,7 +108,7 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
 
     /// <summary>Whether it asks what the league asks now, of the bill as it is now. Where the league has no position, any does.</summary>
     public bool Holds(PositionFact? league, ImmutableArray<BillPrint> prints) =>
-        (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
+        !IsUnclear && (league?.Words.Position is null || league.AsksAs(Words)) && IsOnPresentSubject(prints);
 
     /// <summary>Whether it spoke for a position of the city's own that is not the league's now, on the bill as it is now.</summary>
     public bool Disagrees(PositionFact? league, ImmutableArray<BillPrint> prints) =>

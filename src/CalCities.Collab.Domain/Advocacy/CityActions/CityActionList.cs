@@ -10,6 +10,9 @@ public sealed record CityActionList(ImmutableArray<CityAction> Rows)
 {
     public static CityActionList Empty { get; } = new([]);
 
+    /// <summary>The actions that correct a response, also those that Rows leaves out as repeats.</summary>
+    public ImmutableArray<CityAction> Corrections { get; init; } = [];
+
     /// <summary>Letters are open to every member. Calls are not, since they would tell whom the league thinks undecided.</summary>
     public static CityActionList For(Viewer viewer, CityActionList all) => AlertRights.MayCall(viewer.Profile)
         ? all
@@ -52,6 +55,18 @@ public sealed record CityActionList(ImmutableArray<CityAction> Rows)
             from letter in letters[cityOf(asked.Member)].Take(1)
             let own = letter.Answers(alert.Request, prints) ? null : letter.Words
             select KeyValuePair.Create(asked.Member.Value, new AlertResponse(AlertAnswer.LetterSent, letter.City, alert.At) { Own = own });
+        return alert with { Answers = Corrected(alert).Answers.SetItems(answers) };
+    }
+
+    /// <summary>The alert with the responses that were stored without their city's position set right.</summary>
+    public Alert Corrected(Alert alert)
+    {
+        var answers =
+            from answer in alert.Answers
+            from action in Corrections
+            where answer.Value.Done != AlertAnswer.Cannot && action.City == answer.Value.City && action.Corrects == answer.Value.At
+            let own = action.IsOwn ? action.Words : null
+            select KeyValuePair.Create(answer.Key, answer.Value with { Own = own, IsUnclear = action.IsUnclear });
         return alert with { Answers = alert.Answers.SetItems(answers) };
     }
 

@@ -1,8 +1,10 @@
 using System.Text.Json;
 using CalCities.Collab.Alerts;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Letters;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.CityActions;
 
@@ -13,7 +15,7 @@ internal sealed class CityActionIndex(IEventStore store, Kinds kinds) : IIndex
 
     public string Name => "city-actions";
 
-    public int Version => 1;
+    public int Version => 2;
 
     public IReadOnlyList<string> Tables => ["city_actions"];
 
@@ -31,11 +33,47 @@ internal sealed class CityActionIndex(IEventStore store, Kinds kinds) : IIndex
             {
                 var id = answer.AlertNumber();
                 var alert = (await views.After<AlertView, AlertEvent>(recorded.With(answer), cancel)).Find(id)!;
-                Replace(batch, recorded.Stream.Key, FormattableString.Invariant($"alert/{id}/{member}"), CityAction.Of(alert, member));
+                List<CityAction> actions = [];
+                foreach (var reported in CityAction.Of(alert, member))
+                    actions.Add(reported.Given(await OwnPositionAt(reported, cancel)));
+                Replace(batch, recorded.Stream.Key, FormattableString.Invariant($"alert/{id}/{member}"), actions);
                 if (CityOf(answer) is { } city)
                     batch.Touch($"city/{city}");
             }
         }
+    }
+
+    /// <summary>The position that the city had recorded when the action was reported, if it was not the action's.</summary>
+    private async Task<MotionWords?> OwnPositionAt(ReportedAction reported, CancellationToken cancel)
+    {
+        var action = reported.Action;
+        var stream = CityLettersId.Of(action.City, action.Bill).Stream;
+        var letters = await ViewBefore<CityLetters, LetterEvent>(stream, reported.FirstAt, cancel);
+        if (letters.Own is not { } own)
+            return null;
+        var bill = await ViewBefore<BillView, BillEvent>(action.Bill.Stream, reported.FirstAt, cancel);
+        return own.IfDifferent(action.Words, bill.Prints);
+    }
+
+    private async Task<TView> ViewBefore<TView, TEvent>(StreamId stream, DateTimeOffset time, CancellationToken cancel)
+        where TView : class, IView<TView, TEvent>
+        where TEvent : class
+    {
+        var view = TView.Blank(stream);
+        var page = await store.ReadAfter(stream, 0, cancel);
+        while (!page.IsEmpty)
+        {
+            foreach (var stored in page)
+            {
+                if (stored.Time >= time)
+                    return view;
+                view = TView.Fold(view, stored.Read<TEvent>(kinds));
+            }
+
+            page = await store.ReadAfter(stream, page[^1].Version, cancel);
+        }
+
+        return view;
     }
 
     /// <summary>A call that is taken back names no city. Lists of one city show only its letters.</summary>

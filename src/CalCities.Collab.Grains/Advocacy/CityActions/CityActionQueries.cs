@@ -15,8 +15,11 @@ public sealed class CityActionQueries(IHubDatabase database)
     /// <summary>Told when a letter of this city is recorded or taken back.</summary>
     public static string TopicOf(CityId city) => $"city-actions/city/{city}";
 
-    public async Task<CityActionList> On(BillId bill, CancellationToken cancel = default) =>
-        new(await Read("bill = @Value", new { bill.Value }, cancel));
+    public async Task<CityActionList> On(BillId bill, CancellationToken cancel = default)
+    {
+        var all = await ReadWithRepeats("bill = @Value", new { bill.Value }, cancel);
+        return new(CityAction.WithoutRepeats(all)) { Corrections = [.. all.Where(action => action.Corrects is not null)] };
+    }
 
     /// <summary>A city's letters on all bills, which every member may see.</summary>
     public async Task<CityActionList> LettersOf(CityId city, CancellationToken cancel = default) =>
@@ -31,10 +34,13 @@ public sealed class CityActionQueries(IHubDatabase database)
         return actions.RemoveAll(action => action.On < from || action.On > to);
     }
 
-    private Task<ImmutableArray<CityAction>> Read(string where, object values, CancellationToken cancel) => database.Read(async db =>
+    private async Task<ImmutableArray<CityAction>> Read(string where, object values, CancellationToken cancel) =>
+        CityAction.WithoutRepeats(await ReadWithRepeats(where, values, cancel));
+
+    private Task<List<CityAction>> ReadWithRepeats(string where, object values, CancellationToken cancel) => database.Read(async db =>
     {
         var rows = await db.QueryAsync<string>(new CommandDefinition(
             $"select action from city_actions where {where} order by bill, city, source, number", values, cancellationToken: cancel));
-        return CityAction.WithoutRepeats(rows.Select(json => JsonSerializer.Deserialize<CityAction>(json, Kinds.Json)!));
+        return rows.Select(json => JsonSerializer.Deserialize<CityAction>(json, Kinds.Json)!).ToList();
     }, cancel);
 }

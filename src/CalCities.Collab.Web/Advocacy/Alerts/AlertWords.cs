@@ -49,9 +49,12 @@ internal static class AlertWords
     }
 
     /// <summary>"Called", or "Called, for the city’s own position: Support".</summary>
-    public static string Of(AlertResponse response) => response.Own?.Position is { } own
-        ? $"{Of(response.Done)}, for the city’s own position: {MotionText.Of(own)}"
-        : Of(response.Done);
+    public static string Of(AlertResponse response) => response switch
+    {
+        { Own.Position: { } own } => $"{Of(response.Done)}, for the city’s own position: {MotionText.Of(own)}",
+        { IsUnclear: true } => $"{Of(response.Done)}, position not recorded",
+        _ => Of(response.Done),
+    };
 
     /// <summary>A legislator's offices that have a number.</summary>
     public static IEnumerable<(string Office, string Phone)> Phones(Contact contact) =>

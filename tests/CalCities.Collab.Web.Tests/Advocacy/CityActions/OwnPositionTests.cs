@@ -7,6 +7,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Sessions;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.CityActions;
@@ -18,6 +19,7 @@ public sealed class OwnPositionTests : HearingMailHost
     private const string Differs = "\"cityPosition\":\"Support\"";
 
     private static readonly HearingId Hearing = HearingId.Of(SomeCommittee.Code, Monday);
+    private static readonly PositionFact Opposed = new("AB 9001", new(Position.Oppose, "", ""), null, "");
 
     private BillId bill;
     private MemberId mayor;
@@ -66,6 +68,59 @@ public sealed class OwnPositionTests : HearingMailHost
         Assert.Equal([title], (await davis.Read($"/bills/{bill}")).Says("#alerts + ul a"));
         Assert.Equal([Subject], (await woodland.Read($"/alerts/{bill}")).Says("#alert-1"));
         Assert.Equal([Subject], (await woodland.Read($"/bills/{bill}")).Says("#alerts + ul a"));
+    }
+
+    [Fact]
+    public async Task A_call_that_was_stored_without_her_citys_position_counts_for_neither()
+    {
+        await Record(Position.Support);
+        await AskForCalls();
+
+        await AnswerWithoutPosition(new AlertCommand.ReportCall(1, new("4"), Heard.Undecided, ""));
+
+        using var staff = await Host.Browser(Staff);
+        var page = await staff.Read($"/alerts/{bill}");
+        Assert.Equal(["1", "0", "0", "0", "0", "1"], page.Says(".answers td"));
+        Assert.Equal(["Position not recorded"], page.Says(".answers thead th:last-child"));
+        Assert.Contains("\"cityPosition\":\"Unknown\"", await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
+        var record = await Get<CityActionQueries>().On(bill, TestContext.Current.CancellationToken);
+        Assert.Empty(record.Contacts(Opposed, []));
+        Assert.Empty(record.Disagreeing(Opposed, []));
+    }
+
+    [Fact]
+    public async Task A_letter_that_was_stored_without_her_citys_position_counts_for_the_one_that_it_had_then()
+    {
+        await Record(Position.Support);
+        await Do(Staff, AlertId.Of(bill), CallTo(isCall: false, mayor));
+
+        await AnswerWithoutPosition(new AlertCommand.Answer(1, AlertAnswer.LetterSent));
+
+        using var staff = await Host.Browser(Staff);
+        Assert.Equal(["1", "0", "0", "0", "0", "1"], (await staff.Read($"/alerts/{bill}")).Says(".answers td"));
+        Assert.Contains(Differs, await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
+        var record = await Get<CityActionQueries>().On(bill, TestContext.Current.CancellationToken);
+        Assert.Empty(record.Wrote(Opposed, []));
+        Assert.Equal(Position.Support, record.Disagreeing(Opposed, [])[new("davis")].Words.Position);
+    }
+
+    [Fact]
+    public async Task A_call_for_the_league_still_counts_if_her_city_later_disagrees_and_she_adds_a_note()
+    {
+        await Record(Position.Support);
+        var letters = CityLettersId.Of(new("davis"), bill);
+        await Do(mayor, letters, new LetterCommand.Rejoin());
+        await AskForCalls();
+        Clock.Later += TimeSpan.FromMinutes(1);
+        await Do(mayor, AlertId.Of(bill), new AlertCommand.ReportCall(1, new("4"), Heard.NotSaid, ""));
+        await Do(mayor, letters, StandApart(Position.Support));
+        Clock.Later += TimeSpan.FromMinutes(1);
+
+        await Do(mayor, AlertId.Of(bill), new AlertCommand.ReportCall(1, new("4"), Heard.Undecided, ""));
+
+        await CaughtUp();
+        var record = await Get<CityActionQueries>().On(bill, TestContext.Current.CancellationToken);
+        Assert.Single(record.Contacts(Opposed, []));
     }
 
     [Fact]
@@ -133,9 +188,20 @@ public sealed class OwnPositionTests : HearingMailHost
             await Host.Do(LegislatureId.California, command);
         await Do(Staff, PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(Position.Oppose, "", ""), "Existing policy"));
         await List(Hearing, SomeCommittee.Name, "Upon adjournment", bill);
-        var record = new LetterCommand.StandApart(new(position, "", ""), new(AuthorityKind.Council, new(2025, 1, 21)));
-        await Do(mayor, CityLettersId.Of(new("davis"), bill), record);
+        await Do(mayor, CityLettersId.Of(new("davis"), bill), StandApart(position));
         await Sent();
+    }
+
+    private static LetterCommand.StandApart StandApart(Position position) =>
+        new(new(position, "", ""), new(AuthorityKind.Council, new(2025, 1, 21)));
+
+    /// <summary>As early releases did, it tells the alert nothing of the city.</summary>
+    private async Task AnswerWithoutPosition(AlertCommand answer)
+    {
+        var by = new Actor.Person(mayor, (await Presence.ProfileOf(Host.Grains, mayor))!);
+        var alerts = Host.Grains.GetGrain<IAlertGrain>(AlertId.Of(bill).Stream.Key);
+        Assert.IsType<Outcome.Recorded>(await alerts.Execute(new("early"), answer, by, []));
+        await CaughtUp();
     }
 
     private async Task<string> AskApi(MemberId member, string path)

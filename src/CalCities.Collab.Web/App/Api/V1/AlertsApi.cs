@@ -40,23 +40,27 @@ internal static class AlertsApi
             viewer.Profile.Home is { } home ? (await topics.Read(CityLettersId.Of(home, bill), viewer, cancel)).View?.Own : null;
     }
 
-    private static Task<IResult> One(HttpContext http, LiveTopics topics, string id)
+    private static async Task<IResult> One(HttpContext http, LiveTopics topics, CityActionQueries actions, string id)
     {
         // The version counts the answers of others.
         var seesOnlyOwn = !AlertRights.MayCall(AskingProgram.ViewerOf(http).Profile);
-        return Versioned.Answer(http, topics, new AlertId(id), Answer, _ => seesOnlyOwn);
+        var record = await actions.On(new BillId(id), http.RequestAborted);
+        return await Versioned.Answer(http, topics, new AlertId(id), Answer, _ => seesOnlyOwn, beside: record.Corrections.Length);
 
         IResult Answer(AlertView view, long version) => view.Alerts.IsEmpty
             ? Versioned.NotFound
-            : TypedResults.Ok(new AlertsAnswer(id, version, view.Number, [.. view.Alerts.Select(Shown)]));
+            : TypedResults.Ok(new AlertsAnswer(id, version, view.Number, [.. view.Alerts.Select(record.Corrected).Select(Shown)]));
     }
 
     private static ActionAlertAnswer Shown(Alert alert) => new(
         alert.Id, alert.Words.Position?.ToString(), alert.Ask, alert.Due, alert.By.DisplayName, alert.At, alert.End?.ToString(),
         [.. alert.Members.Select(asked => Shown(asked, alert.ResponseOf(asked.Member)))]);
 
-    private static AskedAnswer Shown(AskedMember asked, AlertResponse? response) =>
-        new(asked.Member.Value, asked.Division, response?.Done.ToString(), response?.Own?.Position?.ToString());
+    private static AskedAnswer Shown(AskedMember asked, AlertResponse? response)
+    {
+        var position = response is { IsUnclear: true } ? "Unknown" : response?.Own?.Position?.ToString();
+        return new(asked.Member.Value, asked.Division, response?.Done.ToString(), position);
+    }
 }
 
 /// <summary>What you are asked to do; its id is the bill's.</summary>
@@ -77,5 +81,6 @@ public sealed record ActionAlertAnswer(
 public sealed record AskedAnswer(
     string Member, string Division,
     [property: Description("\"LetterSent\", \"Called\", \"Met\" or \"Cannot\"; null before they answer.")] string? Done,
-    [property: Description("The position that they acted for, if it is their city's own. Don't count them for the league's.")]
+    [property: Description("The position that they acted for, if it is their city's own, or \"Unknown\" if that wasn't recorded. "
+        + "Don't count them for the league's.")]
     string? CityPosition);
