@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.PolicyAreas;
@@ -38,6 +39,14 @@ public abstract record AreaRulesCommand : ICommand
     /// <summary>Shown is the <see cref="AreaRulesView.RevisionOf"/> that the sender began from.</summary>
     [Kind("areas.set")]
     public sealed record Set(GroupId Area, AreaRules Rules, long Shown) : AreaRulesCommand;
+
+    /// <summary>Someone has left office, and no longer leads any area. By the hub's rule alone.</summary>
+    [Kind("areas.end-leads")]
+    public sealed record EndLeads(MemberId Member) : AreaRulesCommand;
+
+    /// <summary>Their leaving was a mistake. They get back the areas that nobody was given since. By the hub's rule alone.</summary>
+    [Kind("areas.restore-leads")]
+    public sealed record RestoreLeads(MemberId Member) : AreaRulesCommand;
 }
 
 /// <summary>Everything that can have happened to the areas' rules. Kinds are added, never changed: the log keeps them forever.</summary>
@@ -46,11 +55,20 @@ public abstract record AreaRulesEvent
     private AreaRulesEvent() { }
 
     [Kind("areas.rules-set.v1")]
-    public sealed record RulesSet(GroupId Area, AreaRules Rules) : AreaRulesEvent;
+    public sealed record RulesSet(GroupId Area, AreaRules Rules) : AreaRulesEvent
+    {
+        /// <summary>The lead whose leaving office left the area without one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MemberId? Departed { get; init; }
+    }
 }
 
 /// <summary>An area's rules as staff wrote them, and the version at which they did.</summary>
-public sealed record WrittenRules(AreaRules Rules, long Revision);
+public sealed record WrittenRules(AreaRules Rules, long Revision)
+{
+    /// <summary>The lead who left office, until the area has another.</summary>
+    public MemberId? Departed { get; init; }
+}
 
 /// <summary>What staff wrote, by the area's id, laid over the <see cref="StartingRules"/>.</summary>
 public sealed record AreaRulesView(ImmutableDictionary<GroupId, WrittenRules> Written) : IView<AreaRulesView, AreaRulesEvent>
@@ -62,7 +80,8 @@ public sealed record AreaRulesView(ImmutableDictionary<GroupId, WrittenRules> Wr
     public static AreaRulesView Fold(AreaRulesView view, Recorded<AreaRulesEvent> recorded)
     {
         var set = (AreaRulesEvent.RulesSet)recorded.Event;
-        return new(view.Written.SetItem(set.Area, new(set.Rules, recorded.Version)));
+        var departed = set.Rules.Lead is null ? set.Departed ?? view.Written.GetValueOrDefault(set.Area)?.Departed : null;
+        return new(view.Written.SetItem(set.Area, new(set.Rules, recorded.Version) { Departed = departed }));
     }
 
     public AreaRules Of(GroupId area) => Written.GetValueOrDefault(area)?.Rules ?? StartingRules.Of(area);

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Search;
 
 namespace CalCities.Collab.PolicyAreas;
@@ -13,11 +15,20 @@ public sealed class AreaRulesDecider : IDecider<AreaRulesView, AreaRulesCommand,
 
     public static AreaRulesView Initial => AreaRulesView.Unchanged;
 
-    public static Decision<AreaRulesEvent> Decide(AreaRulesView state, AreaRulesCommand command, DecisionContext context)
+    public static Decision<AreaRulesEvent> Decide(AreaRulesView state, AreaRulesCommand command, DecisionContext context) => command switch
+    {
+        AreaRulesCommand.Set c => Set(state, c, context),
+        AreaRulesCommand.EndLeads c => EndLeads(state, c.Member, context),
+        AreaRulesCommand.RestoreLeads c => RestoreLeads(state, c.Member, context),
+        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+    };
+
+    public static AreaRulesView Fold(AreaRulesView state, Recorded<AreaRulesEvent> recorded) => AreaRulesView.Fold(state, recorded);
+
+    private static Decision<AreaRulesEvent> Set(AreaRulesView state, AreaRulesCommand.Set set, DecisionContext context)
     {
         if (PolicyAreaRights.Review.Validate(Relations.Of(context.Actor)) is { } refusal)
             return refusal;
-        var set = (AreaRulesCommand.Set)command;
         if (context.To != AreaRulesId.League.Stream || PolicyAreaRights.NameOf(set.Area, context) is null)
             return PolicyAreaRefusals.NoSuchArea;
         if (set.Rules is not { Committees.IsDefault: false, Codes.IsDefault: false, Searches.IsDefault: false } rules)
@@ -37,7 +48,26 @@ public sealed class AreaRulesDecider : IDecider<AreaRulesView, AreaRulesCommand,
         return new AreaRulesEvent.RulesSet(set.Area, rules with { Searches = searches });
     }
 
-    public static AreaRulesView Fold(AreaRulesView state, Recorded<AreaRulesEvent> recorded) => AreaRulesView.Fold(state, recorded);
+    private static Decision<AreaRulesEvent> EndLeads(AreaRulesView state, MemberId member, DecisionContext context)
+    {
+        if (PolicyAreaRights.FollowDeparture.Validate(Relations.Of(context.Actor)) is { } refusal)
+            return refusal;
+        var events = from area in AreasWhere(state, written => written.Rules.Lead == member)
+                     select new AreaRulesEvent.RulesSet(area, state.Of(area) with { Lead = null }) { Departed = member };
+        return Decision<AreaRulesEvent>.Accept([.. events]);
+    }
+
+    private static Decision<AreaRulesEvent> RestoreLeads(AreaRulesView state, MemberId member, DecisionContext context)
+    {
+        if (PolicyAreaRights.FollowDeparture.Validate(Relations.Of(context.Actor)) is { } refusal)
+            return refusal;
+        var events = from area in AreasWhere(state, written => written.Departed == member)
+                     select new AreaRulesEvent.RulesSet(area, state.Of(area) with { Lead = member });
+        return Decision<AreaRulesEvent>.Accept([.. events]);
+    }
+
+    private static IEnumerable<GroupId> AreasWhere(AreaRulesView state, Func<WrittenRules, bool> fits) =>
+        state.Written.Where(area => fits(area.Value)).Select(area => area.Key).OrderBy(area => area.Value, StringComparer.Ordinal);
 
     private static bool IsUnusable(string search) => QueryParser.Parse(search, NameTable.Empty) is { IsCut: true } or { Terms: [] };
 

@@ -66,6 +66,14 @@ public abstract record BillReviewCommand : ICommand
     /// <summary>One bill's areas and lead from an import or its undoing; by the hub's rule alone. What has changed since stays.</summary>
     [Kind("reviews.import")]
     public sealed record Import(MarkChange Change, ImmutableArray<GroupId> Areas, MemberId? ShownLead, MemberId? Lead) : BillReviewCommand;
+
+    /// <summary>Someone has left office, and no longer leads any bill. By the hub's rule alone.</summary>
+    [Kind("reviews.end-leads")]
+    public sealed record EndLeads(MemberId Member) : BillReviewCommand;
+
+    /// <summary>Their leaving was a mistake. They get back the bills that nobody was given since. By the hub's rule alone.</summary>
+    [Kind("reviews.restore-leads")]
+    public sealed record RestoreLeads(MemberId Member) : BillReviewCommand;
 }
 
 /// <summary>Everything that can have happened in a review. Kinds are added, never changed: the log keeps them forever.</summary>
@@ -85,6 +93,10 @@ public abstract record BillReviewEvent
         /// <summary>It came from an import or its undoing, so the lead isn't told.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsImported { get; init; }
+
+        /// <summary>The lead whose leaving office left the bill without one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MemberId? Departed { get; init; }
     }
 }
 
@@ -96,6 +108,9 @@ public sealed record BillReview(
     /// <summary>Staff's private notes.</summary>
     public ImmutableDictionary<BillId, string> Notes { get; init; } = [];
 
+    /// <summary>The leads who left office, until their bills are assigned again.</summary>
+    public ImmutableDictionary<BillId, MemberId> Departed { get; init; } = [];
+
     public static BillReview Empty { get; } = new([], []);
 
     public static BillReview Blank(StreamId stream) => Empty;
@@ -103,8 +118,11 @@ public sealed record BillReview(
     public static BillReview Fold(BillReview view, Recorded<BillReviewEvent> recorded) => recorded.Event switch
     {
         BillReviewEvent.Marked e => view with { Marks = view.Marks.SetItem(e.Area, view.In(e.Area).SetItem(e.Mark.Bill, e.Mark)) },
-        BillReviewEvent.Assigned { Lead: { } lead } e => view with { Leads = view.Leads.SetItem(e.Bill, lead) },
-        BillReviewEvent.Assigned e => view with { Leads = view.Leads.Remove(e.Bill) },
+        BillReviewEvent.Assigned e => view with
+        {
+            Leads = e.Lead is { } lead ? view.Leads.SetItem(e.Bill, lead) : view.Leads.Remove(e.Bill),
+            Departed = e.Departed is { } departed ? view.Departed.SetItem(e.Bill, departed) : view.Departed.Remove(e.Bill),
+        },
         BillReviewEvent.Noted e => view with { Notes = view.Notes.SetItem(e.Bill, e.Text) },
         _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };

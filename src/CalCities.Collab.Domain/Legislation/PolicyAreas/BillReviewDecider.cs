@@ -18,6 +18,8 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
     public static Decision<BillReviewEvent> Decide(BillReview state, BillReviewCommand command, DecisionContext context) => command switch
     {
         BillReviewCommand.Import c => Import(state, c, context),
+        BillReviewCommand.EndLeads c => EndLeads(state, c.Member, context),
+        BillReviewCommand.RestoreLeads c => RestoreLeads(state, c.Member, context),
         _ when PolicyAreaRights.Review.Validate(Relations.Of(context.Actor)) is { } refusal => refusal,
         BillReviewCommand.Mark c => Mark(state, c, context),
         BillReviewCommand.Assign c => Assign(state, c, context),
@@ -87,6 +89,25 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
             events.Add(new BillReviewEvent.Assigned(mark.Bill, lead) { IsImported = true });
         return Decision<BillReviewEvent>.Accept([.. events]);
     }
+
+    private static Decision<BillReviewEvent> EndLeads(BillReview state, MemberId member, DecisionContext context)
+    {
+        if (PolicyAreaRights.FollowDeparture.Validate(Relations.Of(context.Actor)) is { } refusal)
+            return refusal;
+        var events = BillsOf(member, state.Leads).Select(bill => new BillReviewEvent.Assigned(bill, null) { Departed = member });
+        return Decision<BillReviewEvent>.Accept([.. events]);
+    }
+
+    private static Decision<BillReviewEvent> RestoreLeads(BillReview state, MemberId member, DecisionContext context)
+    {
+        if (PolicyAreaRights.FollowDeparture.Validate(Relations.Of(context.Actor)) is { } refusal)
+            return refusal;
+        var events = BillsOf(member, state.Departed).Select(bill => new BillReviewEvent.Assigned(bill, member));
+        return Decision<BillReviewEvent>.Accept([.. events]);
+    }
+
+    private static IEnumerable<BillId> BillsOf(MemberId member, ImmutableDictionary<BillId, MemberId> leads) =>
+        leads.Where(lead => lead.Value == member).Select(lead => lead.Key).OrderBy(bill => bill.Value, StringComparer.Ordinal);
 
     private static bool IsWellFormed(BillMark? mark, DecisionContext context) =>
         mark is not null && Enum.IsDefined(mark.Verdict) && FactOf(mark.Bill, context) is { } bill

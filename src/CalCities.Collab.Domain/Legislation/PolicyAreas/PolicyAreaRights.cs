@@ -11,7 +11,10 @@ public sealed class PolicyAreaRights : IRights
 
     public static readonly Right Import = new("any", ActorKinds.Rule, PolicyAreaRefusals.StaffReview, "reviews.import");
 
-    public static ImmutableArray<Right> Rows { get; } = [Review, Import];
+    public static readonly Right FollowDeparture = new("any", ActorKinds.Rule, PolicyAreaRefusals.StaffReview,
+        "areas.end-leads", "areas.restore-leads", "reviews.end-leads", "reviews.restore-leads");
+
+    public static ImmutableArray<Right> Rows { get; } = [Review, Import, FollowDeparture];
 
     public static bool MayReview(Profile profile) => Review.Allows(Relations.Of(profile));
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
@@ -57,7 +58,12 @@ public abstract record MemberCommand : ICommand
     /// </summary>
     [Kind("members.leave-office")]
     public sealed record LeaveOffice(ImmutableArray<GroupId> Groups, ImmutableArray<ElectionId> Elections, ImmutableArray<RoundId> Rounds)
-        : MemberCommand;
+        : MemberCommand
+    {
+        /// <summary>The legislative sessions, by their years, in which they are the lead lobbyist of a bill.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Sessions { get; init; }
+    }
 
     /// <summary>Takes back a mistaken <see cref="LeaveOffice"/>. Each group gives back the seats that are still free.</summary>
     [Kind("members.undo-leaving")]

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
@@ -43,10 +44,20 @@ public abstract record MemberEvent
     [Kind("members.left-office.v1")]
     public sealed record LeftOffice(
         ImmutableArray<GroupId> Groups, ImmutableArray<ElectionId> Elections, ImmutableArray<RoundId> Rounds, LocalBody? Body,
-        bool WasSuspended) : MemberEvent;
+        bool WasSuspended) : MemberEvent
+    {
+        /// <inheritdoc cref="MemberCommand.LeaveOffice.Sessions"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Sessions { get; init; }
+    }
 
     [Kind("members.leaving-undone.v1")]
-    public sealed record LeavingUndone(string DisplayName, ImmutableArray<GroupId> Groups) : MemberEvent;
+    public sealed record LeavingUndone(string DisplayName, ImmutableArray<GroupId> Groups) : MemberEvent
+    {
+        /// <inheritdoc cref="MemberCommand.LeaveOffice.Sessions"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? Sessions { get; init; }
+    }
 
     [Kind("members.merged.v1")]
     public sealed record Merged(MemberId Into) : MemberEvent;

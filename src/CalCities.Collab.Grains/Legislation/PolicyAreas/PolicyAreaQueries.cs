@@ -41,6 +41,13 @@ public sealed class PolicyAreaQueries(IHubDatabase database)
         return leads.SingleOrDefault() is { } lead ? new MemberId(lead) : null;
     }
 
+    /// <summary>The bills that were assigned to someone, without those that they lead only through an area.</summary>
+    public async Task<ImmutableArray<BillId>> BillsLedBy(MemberId member, CancellationToken cancel = default)
+    {
+        var bills = await Query<string>("select bill from bill_leads where member = @Value order by bill", new { member.Value }, cancel);
+        return [.. bills.Select(bill => new BillId(bill))];
+    }
+
     /// <summary>For league staff alone, as the rules are.</summary>
     public async Task<Suggestions> Suggest(
         string years, IReadOnlyDictionary<GroupId, AreaRules> rules, DateOnly today, CancellationToken cancel = default)

@@ -1,7 +1,9 @@
 using CalCities.Collab.Applications;
+using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Sessions;
 
 namespace CalCities.Collab.Accounts;
@@ -14,13 +16,17 @@ internal sealed record Holdings(ImmutableArray<string> Ends, ImmutableArray<stri
 
 /// <summary>Reads someone's <see cref="Holdings"/> for staff or an admin, who may see every seat.</summary>
 internal sealed class HoldingsReader(
-    IGrainFactory grains, LiveTopics topics, GroupQueries groups, ElectionQueries elections, RoundQueries rounds, TimeProvider clock)
+    IGrainFactory grains, LiveTopics topics, GroupQueries groups, ElectionQueries elections, RoundQueries rounds,
+    PolicyAreaQueries areas, TimeProvider clock)
 {
+    private const int MaxBillsNamed = 10;
+
     public async Task<Holdings> Read(MemberId member, Profile profile, Viewer viewer)
     {
         var seatedIn = await GroupsOf(member);
         var races = await ElectionsOf(member, seatedIn.Select(group => group.Id), viewer);
         var waiting = await rounds.WaitingOf(member);
+        var bills = await areas.BillsLedBy(member);
         var sessions = await grains.GetGrain<IAccessGrain>(member.Value).Sessions();
 
         List<string> ends = [.. seatedIn.SelectMany(group => SeatLines(member, group.Fact))];
@@ -29,16 +35,56 @@ internal sealed class HoldingsReader(
         ends.AddRange(races.SelectMany(race => CandidacyLines(member, race.View)));
         if (RoundRights.MayManage(viewer.Profile))
             ends.AddRange(waiting.Select(ApplicationLine));
+        ends.AddRange(await AreaLines(member));
+        if (!bills.IsEmpty)
+            ends.Add(BillsLine(bills));
         if (!sessions.IsEmpty)
             ends.Add($"Signed in on {Plural.Of(sessions.Length, "device")}");
 
         List<string> follows = [.. seatedIn.SelectMany(group => Consequences(member, group.Fact))];
         follows.AddRange(races.SelectMany(race => Consequences(member, race.View)));
+        if (Lobbyist.CanBe(profile))
+            follows.AddRange(await LobbyistSentences(member, viewer));
         if (!RoundRights.MayManage(viewer.Profile))
             follows.Add("Any application or request to join is withdrawn. Only league staff can see those.");
 
         var running = races.Where(race => race.View.Report is null).Select(race => race.Id);
-        return new([.. ends], [.. follows], new([.. seatedIn.Select(group => group.Id)], [.. running], [.. waiting.Select(one => one.Id)]));
+        var command = new MemberCommand.LeaveOffice(
+            [.. seatedIn.Select(group => group.Id)], [.. running], [.. waiting.Select(one => one.Id)])
+        {
+            Sessions = bills.IsEmpty ? null : [.. bills.Select(bill => bill.Number!.Years).Distinct(StringComparer.Ordinal)],
+        };
+        return new([.. ends], [.. follows], command);
+    }
+
+    private async Task<List<string>> AreaLines(MemberId member)
+    {
+        List<string> lines = [];
+        foreach (var row in await groups.All())
+        {
+            if (row.Kind == GroupKind.PolicyCommittee && await areas.LeadOf(row.Group) == member)
+                lines.Add($"Lead lobbyist for {row.Name}");
+        }
+
+        return lines;
+    }
+
+    private static string BillsLine(ImmutableArray<BillId> bills) => bills.Length > MaxBillsNamed
+        ? $"Lead lobbyist on {Plural.Of(bills.Length, "bill")}"
+        : $"Lead lobbyist on {string.Join(", ", bills.Select(bill => bill.Number))}";
+
+    /// <summary>A group's page shows its lobbyist only while the account is active, so there is nothing to end.</summary>
+    private async Task<List<string>> LobbyistSentences(MemberId member, Viewer viewer)
+    {
+        List<string> sentences = [];
+        foreach (var row in await groups.All())
+        {
+            var group = (await topics.Read(row.Group, viewer)).View;
+            if (group is { End: null } && group.Lobbyist?.Member == member)
+                sentences.Add($"{row.Name} will have no lobbyist until you name one.");
+        }
+
+        return sentences;
     }
 
     /// <summary>From the groups themselves, since a list can be behind.</summary>
@@ -74,7 +120,21 @@ internal sealed class HoldingsReader(
     }
 
     private static bool Inspects(MemberId member, Election election) =>
-        election.Report is null && election.Inspectors.Any(inspector => inspector.Member == member);
+        election is { Report: null, Plan: { } plan } && plan.Inspectors.Contains(member);
+
+    /// <summary>The hub can't choose an inspector, and a plan's inspectors are fixed once voting has opened.</summary>
+    private static string InspectorSentence(Election election)
+    {
+        var plan = election.Plan!;
+        var step = election switch
+        {
+            { IsFrozen: false } => "The hub can’t choose a successor. Name one in the election’s plan before voting opens.",
+            _ when plan.IsSecret => "They can’t be replaced, since the ballots are encrypted with their key. The other two can count.",
+            _ when plan.Inspectors.Length > 1 => "Inspectors can’t change once voting has opened. The other two can do the work.",
+            _ => "Inspectors can’t change once voting has opened. If it needs paper ballots or a lot, end it and plan another.",
+        };
+        return $"They are an inspector of “{plan.Title}” in {election.GroupName}. {step}";
+    }
 
     private static IEnumerable<string> SeatLines(MemberId member, GroupFact group)
     {
@@ -114,10 +174,7 @@ internal sealed class HoldingsReader(
     private IEnumerable<string> Consequences(MemberId member, Election election)
     {
         if (Inspects(member, election))
-        {
-            yield return $"They are an inspector of a secret election of {election.GroupName}. Until voting opens, you can name another. "
-                + "After that, the other two count the ballots.";
-        }
+            yield return InspectorSentence(election);
 
         var isStillToBegin = election.Report is null || election.Plan!.TermBegins > California.Day(clock.GetUtcNow());
         foreach (var nominee in election.Nominees.Where(one => one.Member == member && one.State != NomineeState.Withdrawn))

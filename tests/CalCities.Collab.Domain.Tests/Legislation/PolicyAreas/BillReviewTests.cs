@@ -41,6 +41,42 @@ public sealed class BillReviewTests
     }
 
     [Fact]
+    public void A_lead_who_had_not_left_gets_back_only_the_bills_that_nobody_was_given_since()
+    {
+        var successor = new MemberId("successor");
+        var end = new BillReviewCommand.EndLeads(Lobbyist);
+        var led = Review.Knowing(successor.Stream, new MemberFact(Staff.Looking().Profile))
+            .When(new BillReviewCommand.Assign([Homes, Fires], Lobbyist), Staff).After;
+        led.When(end, Staff).ThenRefused(PolicyAreaRefusals.StaffReview);
+
+        var left = led.When(end, By.Rule).After;
+
+        Assert.Empty(left.State.Leads);
+        left.When(new BillReviewCommand.Assign([Fires], successor), Staff).After
+            .When(new BillReviewCommand.RestoreLeads(Lobbyist), By.Rule).ThenRecorded(new BillReviewEvent.Assigned(Homes, Lobbyist));
+    }
+
+    [Theory]
+    [InlineData(null, "staff")]
+    [InlineData("successor", "successor")]
+    public void A_lead_who_had_not_left_gets_back_an_area_that_has_no_other(string? named, string lead)
+    {
+        var end = new AreaRulesCommand.EndLeads(Lobbyist);
+        var led = Rules.Knowing(new MemberId("successor").Stream, new MemberFact(Staff.Looking().Profile))
+            .When(new AreaRulesCommand.Set(Housing, AreaRules.None with { Lead = Lobbyist }, 0), Staff).After;
+        led.When(end, Staff).ThenRefused(PolicyAreaRefusals.StaffReview);
+        var left = led.When(end, By.Rule).After;
+        var rules = AreaRules.None with { Lead = named is null ? null : new MemberId(named), Committees = ["CX10"] };
+
+        var back = left.When(new AreaRulesCommand.Set(Housing, rules, left.State.RevisionOf(Housing)), Staff).After
+            .When(new AreaRulesCommand.RestoreLeads(Lobbyist), By.Rule).After;
+
+        Assert.Null(left.State.Of(Housing).Lead);
+        Assert.Equal(new MemberId(lead), back.State.Of(Housing).Lead);
+        Assert.Equal("CX10", Assert.Single(back.State.Of(Housing).Committees));
+    }
+
+    [Fact]
     public void A_lead_lobbyist_follows_the_bill_and_is_not_replaced_unseen()
     {
         var assigned = Review.When(new BillReviewCommand.Assign([Homes], Lobbyist), Staff).After;

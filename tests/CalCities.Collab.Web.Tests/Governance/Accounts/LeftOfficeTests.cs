@@ -1,11 +1,14 @@
 using CalCities.Collab.Applications;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
+using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Accounts;
 
@@ -70,6 +73,54 @@ public sealed class LeftOfficeTests(RosterLeague league) : IClassFixture<RosterL
 
         Assert.Empty(page.Says("[aria-label='What is left'] li"));
         Assert.Empty((await league.ReadGroup(safety)).Seats);
+    }
+
+    [Fact]
+    public async Task A_lobbyist_stops_leading_her_bills_and_areas_and_gets_them_back_after_an_undo()
+    {
+        var lobbyist = await league.Has("lobbyist@league.example", "Sample Four", "Lobbyist", null, Duty.Staff);
+        var bill = SomeBills.Number.Id;
+        var housing = new GroupId("hced");
+        var review = new BillReviewId(SomeBills.Number.Years);
+        await league.Host.Do(bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(lobbyist, review, (BillReviewCommand)new BillReviewCommand.Assign([bill], lobbyist));
+        var rules = AreaRules.None with { Lead = lobbyist };
+        await Do(lobbyist, AreaRulesId.League, (AreaRulesCommand)new AreaRulesCommand.Set(housing, rules, 0));
+        await league.Host.Do(new GroupId("cs"), new GroupCommand.NameLobbyist(new(lobbyist, "")));
+        await league.CaughtUp();
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        var areas = league.Host.Services.GetRequiredService<PolicyAreaQueries>();
+        var cancel = TestContext.Current.CancellationToken;
+        string[] leads = [$"Lead lobbyist for {(await league.ReadGroup(housing)).Name}", "Lead lobbyist on AB 9001"];
+
+        var page = await staff.Read($"/admin/accounts/left?member={lobbyist}");
+        Assert.Equal(leads, page.Says(Ends));
+        Assert.Contains("Community Services will have no lobbyist until you name one.", page.Says("main p"), StringComparer.Ordinal);
+        page = await staff.Press(page, Record);
+
+        Assert.Null((await areas.Of(bill, cancel)).Lead);
+        Assert.Null(await areas.LeadOf(housing, cancel));
+
+        page = await staff.Press(page, "Undo: they are still in office");
+
+        Assert.Equal(leads, page.Says("[aria-label='What they hold'] li"));
+    }
+
+    [Fact]
+    public async Task Staff_are_told_to_replace_the_inspector_of_an_election_that_is_not_secret()
+    {
+        var inspector = await league.Has("inspector@lodi.example", "Sample Five", "City Clerk", "Lodi");
+        var plan = new ElectionPlan(new("womens"), "Officers", [new("President", 1, Role.Chair)],
+            null, false, ElectionMethod.Plurality, TieBreak.Lot, false, 1, false, null, null, [inspector]);
+        await Do(RosterLeague.Staff.Member, new ElectionId("inspected"), (ElectionCommand)new ElectionCommand.Plan(plan));
+        await league.CaughtUp();
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+
+        var page = await staff.Read($"/admin/accounts/left?member={inspector}");
+
+        var warning = $"They are an inspector of “Officers” in {(await league.ReadGroup(plan.Group)).Name}. "
+            + "The hub can’t choose a successor. Name one in the election’s plan before voting opens.";
+        Assert.Contains(warning, page.Says("main p"), StringComparer.Ordinal);
     }
 
     private async Task GiveHerEverything(MemberId mayor, MemberId alternate)
