@@ -4,11 +4,17 @@ using CalCities.Collab.Search;
 namespace CalCities.Collab.Bills;
 
 /// <summary>What a print is about, short enough to stand in the log. Both lists are joined by semicolons.</summary>
-/// <param name="Sections">The first sections of the codes that it changes: "Penal Code 337o".</param>
+/// <param name="Sections">The sections of the codes that it changes: "Penal Code 337o".</param>
 /// <param name="Keywords">The stems of its commonest words, without those that every bill has.</param>
 public sealed record PrintOutline(string Sections, string Keywords)
 {
-    private const int MaxSections = 40, MaxKeywords = 20, MinKeywordLength = 3;
+    /// <summary>It bounds an event's size. A bill that maintains the codes changes some hundred.</summary>
+    public const int MaxSections = 2_000;
+
+    /// <summary>Early releases kept no more than these.</summary>
+    private const int FormerMaxSections = 40;
+
+    private const int MaxKeywords = 20, MinKeywordLength = 3;
 
     /// <summary>Characters. The start of a long bill says enough, and an import reads thousands.</summary>
     private const int MaxRead = 20_000;
@@ -46,7 +52,10 @@ public sealed record PrintOutline(string Sections, string Keywords)
     }
 
     /// <summary>False if the list may be cut short, so that only the text has all its sections.</summary>
-    public bool HasAllSections() => Split(Sections).Length < MaxSections;
+    public bool HasAllSections() => Split(Sections).Length is not (FormerMaxSections or MaxSections);
+
+    /// <summary>Whether an early release may have cut the list short, so that reading the text again would give more.</summary>
+    public bool MayBeOutdated() => Split(Sections).Length == FormerMaxSections;
 
     public static string[] Split(string? list) => (list ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -69,7 +69,7 @@ internal sealed class BillIndex(IEventStore store, IHubDatabase database, Kinds 
         }
     }
 
-    /// <summary>The code sections of the latest text. An outline has only the first ones, and early releases stored none.</summary>
+    /// <summary>The code sections of the latest text. An outline may have only the first ones, and early releases stored none.</summary>
     private async Task<string> ReadSections(BillView bill, CancellationToken cancel)
     {
         if (bill.Prints.FirstOrDefault(print => print.Text.Length > 0) is not { } latest)

@@ -40,7 +40,7 @@ internal sealed class PrintTexts(IHubDatabase database, FileStore store, Extract
             var mark = source.MarkOf(file.File);
             if (mark is null)
                 refused.Add(new RefusedRow(file.File, 0, $"it isn't there, though {file.Name} names it"));
-            else if (known.TryGetValue(file.Name, out var before) && before.Mark == mark)
+            else if (known.TryGetValue(file.Name, out var before) && before.Mark == mark && !MayBeOutdated(before))
                 words[file.Name] = WordsOf(file.Name, before.Text!);
             else if (source.LengthOf(file.File) is var length && length > limits.MaxTextBytes)
                 refused.Add(new RefusedRow(file.File, 0, $"it has {length} bytes; a bill's text has {limits.MaxTextBytes} at most"));
@@ -92,6 +92,8 @@ internal sealed class PrintTexts(IHubDatabase database, FileStore store, Extract
             words[mark.Name] = WordsOf(mark.Name, mark.Text!);
         }
     }
+
+    private static bool MayBeOutdated(ExtractMark mark) => WordsOf(mark.Name, mark.Text!).Outline?.MayBeOutdated() is true;
 
     private static string About(BillText text)
     {

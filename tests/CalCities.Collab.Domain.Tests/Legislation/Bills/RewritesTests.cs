@@ -46,6 +46,24 @@ public sealed class RewritesTests
     }
 
     [Fact]
+    public void An_omnibus_bill_that_gains_sections_at_its_front_stays_the_same_bill()
+    {
+        var before = Omnibus(100, 50) with { Keywords = Planting.Keywords };
+        var now = Omnibus(1, 149) with { Keywords = Riding.Keywords };
+
+        Assert.False(Rewrites.Since(Print(99, Trees, before), [Print(98, Trees, now)]));
+    }
+
+    [Theory]
+    [InlineData(39, true)]
+    [InlineData(40, false)]
+    [InlineData(41, true)]
+    [InlineData(PrintOutline.MaxSections - 1, true)]
+    [InlineData(PrintOutline.MaxSections + 1, false)]
+    public void An_outline_says_when_it_may_lack_sections(int count, bool hasAll) =>
+        Assert.Equal(hasAll, Omnibus(1, count).HasAllSections());
+
+    [Fact]
     public void An_outline_has_the_sections_and_the_words_that_tell_bills_apart() =>
         Assert.Equal(new("Public Resources Code 4799.12", "citi;plant;shade;tree"), Planting);
 
@@ -95,6 +113,13 @@ public sealed class RewritesTests
 
     private static BillPrint Print(int order, string subject, PrintOutline? outline = null) =>
         new($"v{order}", order, default, "Amended", subject, default) { Outline = outline };
+
+    private static PrintOutline Omnibus(int first, int count)
+    {
+        var leads = Enumerable.Range(first, count)
+            .Select(number => FormattableString.Invariant($"Section {number} of the Education Code is amended to read:"));
+        return PrintOutline.Of(new("", "", [], [.. leads.Select(lead => new BillSection("SEC. 1.", lead, []))]));
+    }
 
     private static PrintOutline Outline(string section, string words) =>
         PrintOutline.Of(new("", "", [], [new("SECTION 1.", $"{section} is amended to read:", [$"This bill shall require that {words}"])]));

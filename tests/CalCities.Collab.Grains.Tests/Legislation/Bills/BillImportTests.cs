@@ -215,6 +215,24 @@ public abstract class BillImportContract : IAsyncLifetime
     }
 
     [SqliteFact]
+    public async Task A_text_whose_code_sections_an_early_release_cut_short_is_read_again()
+    {
+        await Import(folder.WithTexts().Path);
+        var print = (await Of("202520260SB9002")).Prints[0];
+        var database = hub.Services.GetRequiredService<IHubDatabase>();
+        var cancel = TestContext.Current.CancellationToken;
+        var mark = (await ExtractMarks.OfTexts(database, cancel))[print.Id];
+        var sections = string.Join(';', Enumerable.Repeat("Penal Code 1", 40));
+        var early = mark with { Text = $"{print.Text} street trees\u001f{sections}\u001fword" };
+        await database.Write((connection, transaction) => ExtractMarks.Write(connection, transaction, [early]), cancel);
+
+        await Import(folder.Path);
+
+        Assert.Equal(mark, (await ExtractMarks.OfTexts(database, cancel))[print.Id]);
+        Assert.Equal(print.Outline, (await Of("202520260SB9002")).Prints[0].Outline);
+    }
+
+    [SqliteFact]
     public async Task A_corrected_print_tells_its_new_words_and_nothing_else()
     {
         await Import(folder.WithTexts().Path);
