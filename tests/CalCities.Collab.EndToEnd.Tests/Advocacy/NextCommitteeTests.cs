@@ -32,6 +32,9 @@ public sealed class NextCommitteeTests(Chromium chromium)
         await Expect(staff.Page.GetByText("Assembly Appropriations, then the floor.")).ToBeVisibleAsync();
         Assert.Empty(await staff.SeriousBarriers());
 
+        await staff.Page.GotoAsync($"/bills/{bill}");
+        await Expect(staff.Page.Locator(".chosen-next:visible")).ToContainTextAsync("Assembly Appropriations, then the floor.");
+
         await staff.Page.GotoAsync($"/alerts/{bill}");
         await Expect(staff.Page.Locator("#ask-for")).ToHaveValueAsync("letter/CX25");
         await staff.Page.GetByLabel("What should they do?").FillAsync("Ask them to hold it.");
@@ -48,6 +51,12 @@ public sealed class NextCommitteeTests(Chromium chromium)
         await Expect(mayor.Page.Locator("h1")).ToHaveTextAsync("Letter to the Assembly Appropriations Committee");
         await Expect(mayor.Page.Locator(".sheet-of-paper")).ToContainTextAsync("Position: Support");
         await Expect(mayor.Page.GetByText("doesn’t have the bill now")).ToHaveCountAsync(0);
+
+        await mayor.Page.GotoAsync($"/bills/{bill}");
+        await Expect(mayor.Page.Locator(".own-position:visible")).ToContainTextAsync("Your city’s position: Support.");
+        await Expect(mayor.Page.Locator(".chosen-next")).ToHaveCountAsync(0);
+        await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Change it" }).ClickAsync();
+        await Expect(mayor.Page.Locator("#own-position:visible")).ToBeInViewportAsync();
     }
 
     private static DateOnly Today(InProcessHub host) => California.Day(host.Services.GetRequiredService<TimeProvider>().GetUtcNow());

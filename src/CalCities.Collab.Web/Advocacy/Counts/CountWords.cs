@@ -81,4 +81,11 @@ internal static class CountWords
         lean switch { Lean.Yes => "▲", Lean.LeaningYes => "△", Lean.LeaningNo => "▽", Lean.No => "▼", _ => "?" };
 
     public static string Sign(Ballot ballot) => ballot switch { Ballot.Aye => "▲", Ballot.No => "▼", _ => "–" };
+
+    /// <summary>"After Assembly Local Government: Assembly Appropriations, then the floor."</summary>
+    public static string Route(BillRoute route)
+    {
+        var stops = route.Committees.Select(committee => committee.Name).Append("the floor");
+        return $"After {route.After.Name}: {string.Join(", then ", stops)}.";
+    }
 }

@@ -41,4 +41,7 @@ internal static class LetterWords
     public static string Of(LetterProgress stage) => stage switch { LetterProgress.Sent => "Sent", LetterProgress.Finished => "Finished, not sent", _ => "Draft" };
 
     public static string To(LetterRow row) => new Addressee(row.To, "", row.Name).InSentence();
+
+    /// <summary>The form for a city's own position, open. A browser doesn't send an anchor, so the query says it too.</summary>
+    public static string OwnPositionAddress(BillId bill) => $"/letters/{bill}?form=own#own";
 }

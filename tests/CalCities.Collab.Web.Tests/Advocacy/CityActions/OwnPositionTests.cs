@@ -124,6 +124,22 @@ public sealed class OwnPositionTests : HearingMailHost
     }
 
     [Fact]
+    public async Task The_bills_page_has_her_citys_position_for_its_officials_and_leads_to_the_open_form()
+    {
+        await Record(Position.Support);
+        using var davis = await Host.Browser(mayor);
+        using var woodland = await Host.Browser(await Mayor("Woodland", MailChoices.Usual));
+
+        var page = await davis.Read($"/bills/{bill}");
+
+        Assert.Equal(["Your city’s position: Support."], page.Says(".own-position b"));
+        Assert.Empty((await woodland.Read($"/bills/{bill}")).Says(".own-position"));
+        var form = await davis.Read(page.QuerySelector(".own-position a")!.GetAttribute("href")!);
+        Assert.Equal(["Update it"], form.Says("#own ~ details[open] summary"));
+        Assert.Empty((await davis.Read($"/letters/{bill}")).Says("#own ~ details[open] summary"));
+    }
+
+    [Fact]
     public async Task The_league_clerks_copy_of_a_call_leaves_out_a_position_that_no_letter_has_sent()
     {
         await Record(Position.Support);
