@@ -52,7 +52,8 @@ public static class RecordEndpoints
     {
         var (services, cancel) = (http.RequestServices, http.RequestAborted);
         var records = services.GetRequiredService<RecordQueries>();
-        var (people, withCaucuses) = (await records.PeopleOf(city, cancel), asksForCaucuses && RecordRights.MayReadCaucuses(clerk));
+        var people = await records.PeopleOf(city, cancel);
+        var withCaucuses = asksForCaucuses && RecordRights.MayReadCaucuses(clerk);
         var told = people.Union(await records.WhoActedFor(city, cancel)).Remove(http.User.Caller().Member);
         var note = new CityRecordCommand.NoteDownload(clerk.DisplayName, names.NamesOf(city).FirstOrDefault() ?? city.Value, withCaucuses,
             [.. told.OrderBy(member => member.Value, StringComparer.Ordinal)]);

@@ -67,7 +67,7 @@ internal sealed class BillsToAdd
             if (!firstLines.TryAdd(bill.Id, mention.Line))
                 plan.repeated.Add($"Line {mention.Line}: {bill.Id.Number}. Only its first mention counts, on line {firstLines[bill.Id]}.");
             else if (list.Find(bill.Id) is not null)
-                plan.listed.Add($"Line {mention.Line}: {Describe(bill)}");
+                plan.LeaveAsItIs(mention, bill);
             else
                 plan.Add(mention, bill);
         }
@@ -81,6 +81,17 @@ internal sealed class BillsToAdd
     /// <summary>"AB 306 (2025–26, Schultz): Building regulations."</summary>
     public static string Describe(BillOutline bill) =>
         $"{bill.Id.Number} ({bill.Id.Number!.SessionName()}{(bill.Authors == "" ? "" : $", {bill.Authors}")}): {bill.Subject}";
+
+    /// <summary>A file never overwrites what colleagues have entered.</summary>
+    private void LeaveAsItIs(BillMention mention, BillOutline bill)
+    {
+        listed.Add($"Line {mention.Line}: {Describe(bill)}");
+        if (mention.Position != "" || mention.Owner != "" || mention.Tags != "" || mention.Note != "")
+        {
+            findings.Note("The bill is already on the list, so this position, owner, tags and note aren’t copied. Edit its row instead.",
+                mention.Line);
+        }
+    }
 
     private void Add(BillMention mention, BillOutline bill)
     {

@@ -44,6 +44,15 @@ internal static partial class Sheets
         return DateOnly.TryParseExact(cell, DayForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
     }
 
+    /// <summary>Whether a cell is a date such as 31/12/2028, which can't have the month first.</summary>
+    public static bool IsDayFirst(string cell) => DayOf(cell) is { Day: > 12 } day && StartsWith(cell, day.Day);
+
+    /// <summary>Whether a cell is a date such as 05/12/2028, which is another day if the day comes first.</summary>
+    public static bool IsAmbiguous(string cell) => DayOf(cell) is { Day: <= 12 } day && day.Day != day.Month && StartsWith(cell, day.Month);
+
+    private static bool StartsWith(string cell, int number) =>
+        cell.TrimStart('0').StartsWith(string.Create(CultureInfo.InvariantCulture, $"{number}/"), StringComparison.Ordinal);
+
     /// <summary>After a date, as in "1/15/2026 0:00" and "Jan 15, 2026, 1:30 p.m.".</summary>
     [GeneratedRegex(@"(,? |T)[0-9]{1,2}(:[0-9]{2}){1,2}( ?[ap]\.?m\.?)?\z", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex TimeOfDay();

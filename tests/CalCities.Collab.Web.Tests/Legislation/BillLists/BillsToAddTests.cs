@@ -89,6 +89,16 @@ public sealed class BillsToAddTests
     }
 
     [Fact]
+    public void Cells_of_a_bill_that_is_already_on_the_list_are_not_dropped_without_a_word()
+    {
+        var plan = Pasted("Bill\tNotes\nAB 99\tAsk the author\nAB 306\tNew");
+
+        Assert.Equal(
+            "Line 2: The bill is already on the list, so this position, owner, tags and note aren’t copied. Edit its row instead.",
+            Assert.Single(plan.Findings.Notes));
+    }
+
+    [Fact]
     public void Every_line_is_accounted_for()
     {
         var plan = Pasted("AB 306, 12\nAB 306\nAB 99\nAB 9999\nSB 5\nthe water bill");

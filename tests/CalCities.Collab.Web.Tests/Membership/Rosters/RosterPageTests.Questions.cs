@@ -83,6 +83,12 @@ public sealed partial class RosterPageTests
         Assert.Equal(
             ["? Line 2: Which term of Community Services does Sep 10, 2090 mean? [The current term] [2090–91, from Oct 9, 2090]"],
             await league.Says($"{Row}9/10/2090"));
+        Assert.Equal(
+            [
+                "? Line 2: Which term of Community Services does 10/09/2090 mean? [The current term] [2090–91, from Oct 9, 2090]",
+                "? Line 3: Which term of Community Services does Dec 31, 2090 mean? [The current term] [2090–91, from Oct 9, 2090]",
+            ],
+            await league.Says($"{Row}10/09/2090\nb@x.example,Mayor,Lodi,cs,Sacramento Valley Division,31/12/2090"));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Globalization;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Rosters.Planning;
@@ -37,7 +36,7 @@ internal static class PositionFile
         if (!table.Kinds.Any(kind => kind is "position" or "priority" or "lead" or "area"))
             return "No column holds positions. Match the columns below.";
         // Where 18/2 is February, 3/2 is too, and would be read as March.
-        if (table.Sheet.CellsOf(table.Kinds.IndexOf("date", StringComparer.Ordinal)).FirstOrDefault(IsDayFirst) is { } date)
+        if (table.Sheet.CellsOf(table.Kinds.IndexOf("date", StringComparer.Ordinal)).FirstOrDefault(Sheets.IsDayFirst) is { } date)
             return $"The date {date} has the day first. Write dates month first, or as 2026-12-18.";
         return null;
     }
@@ -74,7 +73,4 @@ internal static class PositionFile
 
     private static string InWords(RosterLine line) =>
         string.Join(", ", Columns.All.Where(one => one.Kind != "bill").Select(one => line[one.Kind]).Where(cell => cell != ""));
-
-    private static bool IsDayFirst(string cell) => Sheets.DayOf(cell) is { Day: > 12 } day
-        && cell.StartsWith(string.Create(CultureInfo.InvariantCulture, $"{day.Day}/"), StringComparison.Ordinal);
 }

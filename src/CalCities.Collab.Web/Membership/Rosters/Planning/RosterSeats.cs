@@ -13,6 +13,8 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
     private readonly ILookup<string, MemberId> byAddress = lines.Where(line => line.Member is not null)
         .ToLookup(line => line["email"], line => line.Member!.Value, StringComparer.OrdinalIgnoreCase);
 
+    private readonly bool hasDayFirstDates = lines.Any(line => Sheets.IsDayFirst(line["term"]));
+
     private Matcher<string> ByName => field ??= new(TypedName.WordsOfPerson,
         lines.Where(line => line.Member is not null).Select(line => (line["name"], line.Member!.Value.Value)),
         known.People.Values.Select(person => (person.Name ?? "", person.Member.Value)));
@@ -82,12 +84,16 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
             findings.Note("The date of the term is not needed: a seat counts from now until the group’s next term begins.", line.Line);
             return Present;
         }
-        if (day == California.Day(next.Begins))
+        // Beside 31/12/2028, 05/12/2028 may be in December, so the question quotes it as it was written.
+        var isInDoubt = hasDayFirstDates && Sheets.IsAmbiguous(line["term"]);
+        if (!isInDoubt && day == California.Day(next.Begins))
         {
             findings.Note($"The date is the first day of {next.Name}, so the seat is in that term.", line.Line);
             return Next;
         }
-        var question = new RosterQuestion($"term:{group.Group}:{day:o}", $"Which term of {group.Name} does {California.Date(day)} mean?",
+        var date = isInDoubt ? line["term"] : California.Date(day);
+        var key = isInDoubt ? $"term:{group.Group}:{day:o}:either" : $"term:{group.Group}:{day:o}";
+        var question = new RosterQuestion(key, $"Which term of {group.Name} does {date} mean?",
             [new(Present, "The current term"), new(Next, $"{next.Name}, from {California.Date(next.Begins)}")]);
         return findings.Ask(question, line.Line);
     }
