@@ -2,7 +2,6 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
