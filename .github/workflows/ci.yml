@@ -23,8 +23,8 @@ jobs:
       image: debian:12
       options: --init --shm-size=2g
     steps:
-      - name: Install what the checkout and the SDK need
-        run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates curl git libicu72 procps tzdata
+      - name: Install what the checkout, the SDK and Node.js need
+        run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates curl git libatomic1 libicu72 procps tzdata
       - uses: actions/checkout@v5.0.0
         with:
           fetch-depth: 0   # .ci/scripts reads the history of its exemptions
