@@ -69,7 +69,8 @@ source tests/scripts/report.sh
 
 # classes PROJECT: the runner's arguments that choose the area's test classes.
 classes() {
-  grep -rhoE '^(\[\w+\] )?public [a-z ]*class \w+' "tests/CalCities.Collab.$1.Tests/$area" 2>/dev/null | sed 's/.* /-class *./' | sort -u
+  local tests=tests/CalCities.Collab.$1.Tests   # in Domain and Grains, Meetings is within Governance
+  grep -rhoE '^(\[\w+\] )?public [a-z ]*class \w+' "$tests/$area" "$tests/Governance/$area" 2>/dev/null | sed 's/.* /-class *./' | sort -u
 }
 
 chosen=()
@@ -78,7 +79,7 @@ for project in Domain Grains Web EndToEnd; do
   [ -z "$area" ] || [ -n "$(classes $project)" ] || continue
   chosen+=($project)
 done
-[ ${#chosen[@]} -gt 0 ] || give_up "No tests match. Projects: Domain, Grains, Web, EndToEnd. Areas: $(cd src/*.Web && echo [A-Z]*/ | tr -d /)."
+[ ${#chosen[@]} -gt 0 ] || give_up "No tests match. Projects: Domain, Grains, Web, EndToEnd. Areas: $(cd tests/*.Web.Tests && echo [A-Z]*/ | tr -d /)."
 # The rules need no program but .NET.
 needs_programs=true
 [[ $suite != quick && ${chosen[*]} != Domain ]] || needs_programs=false

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using CalCities.Collab.Api;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

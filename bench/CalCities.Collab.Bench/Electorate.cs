@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using CalCities.Collab.Api;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Bench;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using CalCities.Collab.Api;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Api;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using static CalCities.Collab.Bench.RollCall;
 

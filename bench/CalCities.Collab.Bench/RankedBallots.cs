@@ -3,7 +3,7 @@ using CalCities.Collab.Api;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using static System.FormattableString;

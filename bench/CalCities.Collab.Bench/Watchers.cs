@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Bench;

@@ -5,7 +5,7 @@
 set -euo pipefail
 export LC_ALL=C   # on macOS, tr and sed stop at a byte that is not UTF-8
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-web=$here/../../src/CalCities.Collab.Web
+src=$here/../../src
 packages=$(dotnet nuget locals global-packages --list | sed 's/^[^:]*: //')
 
 # Many packages bring the same text. It is printed once, under all their names.
@@ -44,8 +44,8 @@ library() {   # library NAME/VERSION
 }
 
 cat "$here/head.txt"
-add 'Public Sans' "$web/wwwroot/fonts/OFL.txt"
-add 'DejaVu Sans' "$web/../CalCities.Collab.Papers/Fonts/LICENSE.txt"
+add 'Public Sans' "$src/CalCities.Collab.Web.Platform/wwwroot/fonts/OFL.txt"
+add 'DejaVu Sans' "$src/CalCities.Collab.Papers/Fonts/LICENSE.txt"
 add 'Material icons' "$here/licenses/Apache-2.0.txt"
 add us-atlas "$here/licenses/ISC.txt"
 add "Blazor's scripts" "$here/licenses/MIT.txt"

@@ -4,7 +4,8 @@ using CalCities.Collab.Admin;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Papers;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Papers.Binding;
 using CalCities.Collab.Settings;
 
 if (args is [PdfCheck.Argument])
@@ -33,6 +34,7 @@ internal sealed partial class Program
         builder.AddLegislation();
         builder.AddDebate();
         builder.AddGovernance();
+        builder.AddMeetings();
         builder.AddAdvocacy();
         builder.AddOutreach();
         builder.AddApp();
@@ -43,6 +45,7 @@ internal sealed partial class Program
         app.MapLegislation();
         app.MapDebate();
         app.MapGovernance();
+        app.MapMeetings();
         app.MapAdvocacy();
         app.MapOutreach();
         app.MapApp();

@@ -3,12 +3,17 @@ using System.Text;
 using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Hearings;
+using CalCities.Collab.Hearings.Week;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing.Debates;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Threads.Posts;
 using CalCities.Collab.Weekly;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -42,7 +47,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
         Services.AddQueries(Hub.Services).AddSingleton(_ => Hub.Services.GetRequiredService<Accounts.IAccountBook>());
         Services.AddSingleton<Outage>().AddScoped<Shell.FailedCalls>();
         Services.AddSingleton(new Settings.Demonstration(IsOn: false));
-        ComponentFactories.AddStub<Meetings.BallotReceiver>();
+        ComponentFactories.AddStub<BallotReceiver>();
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
         JSInterop.SetupModule("./composer.js").SetupModule("connect", _ => true).Mode = JSRuntimeMode.Loose;
@@ -131,7 +136,7 @@ internal static class PageServices
     {
         foreach (var queries in typeof(ThreadQueries).Assembly.GetExportedTypes().Where(type => type.Name.EndsWith("Queries", StringComparison.Ordinal)))
             services.AddSingleton(queries, hub.GetRequiredService(queries));
-        services.AddSingleton<IDecidedMotions, Meetings.DecidedMotions>();
+        services.AddSingleton<IDecidedMotions, DecidedMotions>();
         services.AddWeekOfHearings().AddLeagueWeek();
         return services.AddSingleton(hub.GetRequiredService<FileStore>()).AddSingleton(hub.GetRequiredService<Mail.IncomingLog>());
     }

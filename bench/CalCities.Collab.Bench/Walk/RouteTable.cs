@@ -1,4 +1,5 @@
 using System.Reflection;
+using CalCities.Collab.Contributions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Template;
@@ -25,7 +26,7 @@ internal sealed class RouteTable
     public static async Task<RouteTable> Read()
     {
         var folder = Directory.CreateTempSubdirectory("collab-routes-");
-        var build = typeof(Demo.Persona).Assembly.GetType("Program", throwOnError: true)!
+        var build = PageLibraries.Program.GetType("Program", throwOnError: true)!
             .GetMethod("Build", BindingFlags.Static | BindingFlags.NonPublic)!;
         string[] settings = [.. SizedLeague.Settings(SizedLeague.DatabaseIn(folder.FullName)), "--applicationName=CalCities.Collab.Web"];
         try

@@ -5,6 +5,8 @@ using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;

@@ -5,19 +5,17 @@ namespace CalCities.Collab.Architecture;
 /// <summary>Live pages have one form and one draft store.</summary>
 public sealed partial class LivePagesTests
 {
-    private const string Web = "src/CalCities.Collab.Web";
-
     /// <summary>A form with a name is a static page's. A search is a link with fields, and changes nothing.</summary>
     [Fact]
     public void Only_SendForm_submits_over_a_circuit() =>
         Assert.Equal(["SendForm.razor"], Names(
-            from file in Repository.Sources(Web, ".razor")
+            from file in Repository.Sources("src", ".razor")
             where LibraryForm().IsMatch(file.Text) || file.Text.Split("<form").Skip(1).Any(IsLive)
             select file.Path));
 
     [Fact]
     public void A_control_inside_a_field_with_refusals_is_tied_to_its_error() =>
-        Assert.Empty(from file in Repository.Sources(Web, ".razor")
+        Assert.Empty(from file in Repository.Sources("src", ".razor")
                      from field in file.Text.Split("<Field ").Skip(1)
                      let end = field.IndexOf("</Field>", StringComparison.Ordinal)
                      where end >= 0 && field[..end].Contains("Refusals=", StringComparison.Ordinal)
@@ -28,7 +26,7 @@ public sealed partial class LivePagesTests
     [Fact]
     public void Only_the_draft_store_uses_the_browsers_storage() =>
         Assert.Equal(["drafts.js"], Names(
-            from file in Repository.Sources(Web, ".js", ".razor", ".cs")
+            from file in Repository.Sources("src", ".js", ".razor", ".cs")
             where BrowserStorage().IsMatch(file.Text)
             select file.Path));
 

@@ -52,7 +52,7 @@ internal sealed partial class FormWalk(Uri host, Chromium chromium) : IAsyncDisp
     /// <summary>Each SendForm of the source that was not submitted, as its file's name and its label as it is written there.</summary>
     /// <param name="samples">By file, one label of a form that is given its label from elsewhere.</param>
     public IEnumerable<string> Missed(IReadOnlyDictionary<string, string> samples) =>
-        from file in Repository.Sources("src/CalCities.Collab.Web", ".razor")
+        from file in Repository.Sources("src", ".razor")
         let name = Path.GetFileNameWithoutExtension(file.Path)
         from form in file.Text.Split("<SendForm ").Skip(1)
         let label = Label().Match(form).Groups["label"].Value

@@ -2,6 +2,7 @@ using CalCities.Collab.Api;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using Microsoft.Playwright;
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using CalCities.Collab.Contributions;
 
 namespace CalCities.Collab;
 
@@ -18,8 +19,7 @@ internal static partial class PageMistakes
 
     /// <summary>Names of several words, such as SupportIfAmended. A name of one word is ordinary English.</summary>
     private static readonly FrozenSet<string> EnumNames = (
-        from assembly in new[] { typeof(Kinds).Assembly, typeof(ICommandDispatcher).Assembly, typeof(Program).Assembly }
-        from type in assembly.GetTypes()
+        from type in typeof(Kinds).Assembly.GetTypes().Concat(typeof(ICommandDispatcher).Assembly.GetTypes()).Concat(PageLibraries.Types)
         where type.IsEnum
         from name in type.GetEnumNames()
         where JoinedWords().IsMatch(name) && name != "PowerPoint"

@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab;

@@ -3,6 +3,8 @@ using CalCities.Collab.Api;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Watching;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Playwright;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using CalCities.Collab.Api;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab;

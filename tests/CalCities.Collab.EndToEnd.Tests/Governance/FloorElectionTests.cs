@@ -1,6 +1,7 @@
 using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using Microsoft.Playwright;
 using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;

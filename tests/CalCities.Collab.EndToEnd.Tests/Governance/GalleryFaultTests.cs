@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using Microsoft.Playwright;
 

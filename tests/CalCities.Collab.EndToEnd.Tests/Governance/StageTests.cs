@@ -1,5 +1,6 @@
 using CalCities.Collab.Demo;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 using static CalCities.Collab.MeetingSteps;

@@ -1,4 +1,6 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;

@@ -1,5 +1,6 @@
 using CalCities.Collab.Api;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;

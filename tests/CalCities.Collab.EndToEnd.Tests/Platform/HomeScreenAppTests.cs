@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 using static Microsoft.Playwright.Assertions;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab;

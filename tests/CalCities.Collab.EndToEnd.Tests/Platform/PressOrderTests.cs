@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;

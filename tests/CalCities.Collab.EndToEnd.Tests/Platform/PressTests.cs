@@ -1,6 +1,7 @@
 using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 using static CalCities.Collab.MeetingSteps;

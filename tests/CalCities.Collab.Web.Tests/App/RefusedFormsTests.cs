@@ -6,6 +6,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Shell;

@@ -15,36 +15,28 @@ internal enum Area
     App,
 }
 
-/// <summary>A type's area is the folder of the file that declares it.</summary>
+/// <summary>In Domain and Grains, a type's area is the folder of the file that declares it.</summary>
 internal static partial class Areas
 {
     private static readonly ILookup<(string Project, string Type), Area> Declared = (
-        from file in Repository.Sources("src", ".cs", ".razor")
+        from file in Repository.Sources("src", ".cs")
         let path = file.Path.Split('/')
-        where path[1] != "CalCities.Collab.Papers"
+        where path[1] is "CalCities.Collab.Domain" or "CalCities.Collab.Grains"
         let area = path.Length == 3 ? Area.App : Enum.Parse<Area>(path[2])
-        let space = Namespace().Match(file.Text) is { Success: true } named
-            ? named.Groups[1].Value
-            : string.Join('.', path[..^1].Skip(3).Take(1).Prepend("CalCities.Collab"))
-        from name in NamesIn(file.Path, file.Text)
-        select (Key: (path[1], $"{space}.{name}"), area)).ToLookup(type => type.Key, type => type.area);
+        let space = Namespace().Match(file.Text).Groups[1].Value
+        from declaration in Declaration().Matches(file.Text)
+        select (Key: (path[1], $"{space}.{declaration.Groups[1].Value}"), area)).ToLookup(type => type.Key, type => type.area);
 
     /// <summary>Throws for a type that no file declares, or whose parts are in different areas.</summary>
     public static Area Of(Type type)
     {
-        if (type.Assembly == typeof(Papers.Paper).Assembly)
-            return Area.Platform;
         var areas = Declared[(type.Assembly.GetName().Name!, NameOf(type))].Distinct().ToList();
         return areas is [var area] ? area : throw new InvalidOperationException($"{type} is declared in {areas.Count} areas.");
     }
 
     private static string NameOf(Type type) => Naming.Outermost(type).FullName!.Split('`')[0];
 
-    private static IEnumerable<string> NamesIn(string path, string text) => path.EndsWith(".razor", StringComparison.Ordinal)
-        ? [Path.GetFileNameWithoutExtension(path)]
-        : Declaration().Matches(text).Select(match => match.Groups[1].Value);
-
-    [GeneratedRegex(@"^@?namespace ([\w.]+)", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^namespace ([\w.]+)", RegexOptions.Multiline)]
     private static partial Regex Namespace();
 
     [GeneratedRegex(@"^(?:[a-z]+ )*(?:class|record|struct|enum|interface|delegate \S+) ([A-Z]\w*)", RegexOptions.Multiline)]

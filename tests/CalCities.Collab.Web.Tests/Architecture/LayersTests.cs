@@ -1,35 +1,28 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using static CalCities.Collab.Architecture.Naming;
 
 namespace CalCities.Collab.Architecture;
 
-/// <summary>Web → Grains → Domain, the areas in their order, nothing back, and no slice inside another.</summary>
+/// <summary>What project references can't hold: the order of areas within Domain and Grains, and that no slice is inside another.</summary>
 [Quick]
 public sealed class LayersTests
 {
     private static readonly Assembly Domain = typeof(Kinds).Assembly;
     private static readonly Assembly Grains = typeof(ICommandDispatcher).Assembly;
-    private static readonly Assembly Web = typeof(Program).Assembly;
+    private static readonly ImmutableArray<Assembly> Web = [.. PageLibraries.All, PageLibraries.Program];
 
     /// <summary>The references to a later area that are allowed. Remove from this list; don't add to it.</summary>
     private static readonly string[] ToLaterAreas =
     [
         // A command is decided by a fact of a later area.
         "AccessGrain → MeetingFact", "FollowingDecider → BillFact", "FollowingDecider → ThreadFact",
-        // The host finds the parts of an import, and the prerendered page draws whatever page is asked for.
-        "Cluster → IExtractPart", "Opening → Routes",
-        // A notice about a post is read when the post is.
-        "InboxReader → IDraftsAndMarksGrain",
-        // A note on a bill list passes the open-meeting guard, like a post.
-        "EntryForm → TakeNote", "ManyEntriesForm → TakeNote",
-        // A thread shows what became of its motion.
-        "ProposedMotion → SendToAgenda", "ThreadOverview → DebateOutcome", "ThreadOverview → GroupViews",
-        // Articles use the posts' Markdown, with pictures.
-        "PostText → ArticleText",
-        // The public pages lead into the demonstration, and members see them in their own frame.
-        "FrontLayout → DemoBanner", "FrontLayout → MainLayout",
+        // The host finds the parts of an import.
+        "Cluster → IExtractPart",
     ];
 
     /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>
@@ -48,9 +41,9 @@ public sealed class LayersTests
     public void An_area_names_only_earlier_areas() =>
         Assert.Equal(
             ToLaterAreas.Order(StringComparer.Ordinal),
-            (from type in new[] { Domain, Grains, Web }.SelectMany(Naming.TypesOf)
+            (from type in new[] { Domain, Grains }.SelectMany(TypesOf)
              where !IsId(type)
-             from named in Naming.NamedBy(type).Select(Naming.Outermost).Distinct()
+             from named in NamedBy(type).Select(Outermost).Distinct()
              where !IsId(named) && Areas.Of(named) > Areas.Of(type)
              select $"{type.Name} → {named.Name}").Order(StringComparer.Ordinal));
 
@@ -64,7 +57,7 @@ public sealed class LayersTests
     [Fact]
     public void The_grains_rest_on_the_domain_and_know_nothing_of_pages() =>
         Assert.DoesNotContain(References(Grains), name =>
-            name is "CalCities.Collab.Web" or "MudBlazor"
+            name is "MudBlazor"
             || name.StartsWith("Microsoft.AspNetCore.Components", StringComparison.Ordinal)
             || name.StartsWith("Microsoft.AspNetCore.SignalR", StringComparison.Ordinal));
 
@@ -77,7 +70,7 @@ public sealed class LayersTests
 
     [Fact]
     public void Pages_reach_no_database_but_through_the_grains() =>
-        Assert.DoesNotContain(References(Web), name => name is "Dapper" or "Npgsql" or "Microsoft.Data.Sqlite" or "dbup-core");
+        Assert.DoesNotContain(Web.SelectMany(References), name => name is "Dapper" or "Npgsql" or "Microsoft.Data.Sqlite" or "dbup-core");
 
     [Fact]
     public void Grain_classes_are_internal_and_sealed() =>
@@ -93,9 +86,9 @@ public sealed class LayersTests
     [Fact]
     public void A_slice_names_only_the_ids_and_facts_of_others_and_their_events_where_it_follows_them() =>
         Assert.Empty(
-            from type in new[] { Domain, Grains }.SelectMany(Naming.TypesOf)
+            from type in new[] { Domain, Grains }.SelectMany(TypesOf)
             where !Readers.Contains(type.Name) && !IsId(type)
-            from named in Naming.NamedBy(type)
+            from named in NamedBy(type)
             where SliceOf(named) != SliceOf(type) && !Shared.Contains(SliceOf(named))
             where (SliceOf(type), SliceOf(named)) is not ("Search", "CommonNames")
             where (type.Name, SliceOf(named)) is not ("Nomination" or "NominationRules" or "FloorElectionNotices", "Elections")
@@ -106,17 +99,17 @@ public sealed class LayersTests
 
     [Fact]
     public void The_inbox_s_index_and_queries_name_no_slice_s_events() =>
-        Assert.Empty(from type in Naming.TypesOf(Grains)
+        Assert.Empty(from type in TypesOf(Grains)
                      where SliceOf(type) is "Inbox"
-                     from named in Naming.NamedBy(type)
+                     from named in NamedBy(type)
                      where Happened.Contains(named) && !Told.Contains(named) && SliceOf(named) is not "Kernel"
                      select $"{type.FullName} names {named.FullName}");
 
     [Fact]
     public void The_rules_of_voting_and_the_form_of_the_extract_name_no_slice() =>
-        Assert.Empty(from type in new[] { Domain, Grains }.SelectMany(Naming.TypesOf)
+        Assert.Empty(from type in new[] { Domain, Grains }.SelectMany(TypesOf)
                      where SliceOf(type) is "Voting" or "Extracts"
-                     from named in Naming.NamedBy(type)
+                     from named in NamedBy(type)
                      where SliceOf(named) is not "Kernel" && SliceOf(named) != SliceOf(type) && !IsId(named)
                      select $"{type.FullName} names {named.FullName}");
 
@@ -140,14 +133,14 @@ public sealed class LayersTests
     [Fact]
     public void What_is_computed_once_for_an_object_is_kept_in_a_memo() =>
         Assert.Equal([typeof(Memo<,>)],
-            from type in new[] { Domain, Grains, Web }.SelectMany(Naming.TypesOf)
-            where Naming.CalledBy(type).Any(method => method.DeclaringType?.Name == typeof(ConditionalWeakTable<,>).Name)
+            from type in Web.Append(Domain).Append(Grains).SelectMany(TypesOf)
+            where CalledBy(type).Any(method => method.DeclaringType?.Name == typeof(ConditionalWeakTable<,>).Name)
             select type);
 
     [Fact]
     public void What_a_type_names_is_read_from_its_statements_too()
     {
-        Assert.Contains(typeof(GroupEvent), Naming.NamedBy(typeof(StandWhenSeated)));
+        Assert.Contains(typeof(GroupEvent), NamedBy(typeof(StandWhenSeated)));
         Assert.Contains(typeof(GroupKind), Told);
         Assert.DoesNotContain(typeof(GroupEvent), Told);
         Assert.DoesNotContain(typeof(GroupDecider), Told.Union(Happened));
@@ -160,23 +153,23 @@ public sealed class LayersTests
                                                                       || type == typeof(Threads.PostWords) || type == typeof(RollCall)
                                                                       || type == typeof(OfficialRecord) || type == typeof(RollCallMotions)
                                                                       || type == typeof(ElectedOfficer) || type == typeof(MeetingElections)
-                                                                      || type == typeof(Meetings.OfficeWinner)
+                                                                      || type == typeof(OfficeWinner)
                                                                       || type == typeof(Legislators.Legislature)
                                                                       || type == typeof(Committee) || type.Name is "StandingCommittees"
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>
     private static ImmutableHashSet<Type> Happened { get; } = Reached(from type in Domain.GetTypes()
-                                                                      where Naming.Outermost(type).Name.EndsWith("Event", StringComparison.Ordinal)
+                                                                      where Outermost(type).Name.EndsWith("Event", StringComparison.Ordinal)
                                                                       select type);
 
     /// <summary>Commands, with all that is reached through their properties.</summary>
     private static ImmutableHashSet<Type> Asked { get; } = Reached(Domain.GetTypes().Where(typeof(ICommand).IsAssignableFrom));
 
     private static IEnumerable<(Type Caller, MethodBase Method)> CallsOutsideLive =>
-        from type in Naming.TypesOf(Web)
+        from type in Web.SelectMany(TypesOf)
         where SliceOf(type) is not "Live"
-        from method in Naming.CalledBy(type)
+        from method in CalledBy(type)
         select (type, method);
 
     private static bool IsId(Type type) => type.IsValueType && type.Name.EndsWith("Id", StringComparison.Ordinal);
@@ -185,9 +178,6 @@ public sealed class LayersTests
         type.Name.Contains("When", StringComparison.Ordinal)
         || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules" or "ICommandCheck`1" or "ICommandVeto`1")
         || type.GetInterfaces().Any(face => face.IsGenericType && (face.GetGenericTypeDefinition() == typeof(IPolicy<,>) || face.GetGenericTypeDefinition() == typeof(IDeadline<,>)));
-
-    /// <summary>CalCities.Collab.Kernel.Log is the kernel's.</summary>
-    private static string SliceOf(Type type) => type.Namespace!.Split('.') is [_, _, var slice, ..] ? slice : "";
 
     private static ImmutableHashSet<Type> Reached(IEnumerable<Type> from)
     {

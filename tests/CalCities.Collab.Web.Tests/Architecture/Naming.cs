@@ -38,6 +38,9 @@ internal static class Naming
         type.GetMethods(All).Cast<MethodBase>().Concat(type.GetConstructors(All)).SelectMany(UsedBy).OfType<MethodBase>()
             .Concat(type.GetNestedTypes(All).SelectMany(CalledBy));
 
+    /// <summary>The namespace's first name after the hub's own: CalCities.Collab.Kernel.Log is the kernel's.</summary>
+    public static string SliceOf(Type type) => type.Namespace!.Split('.') is [_, _, var slice, ..] ? slice : "";
+
     public static Type Outermost(Type type) => type.DeclaringType is { } holder ? Outermost(holder) : type;
 
     private static void Collect(Type type, HashSet<Type> named)

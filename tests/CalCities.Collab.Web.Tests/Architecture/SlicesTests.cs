@@ -9,22 +9,7 @@ namespace CalCities.Collab.Architecture;
 [Quick]
 public sealed class SlicesTests
 {
-    /// <summary>Remove from this list; don't add to it.</summary>
-    private static readonly string[] InTwoAreas =
-    [
-        // Sign-in codes are given for a meeting, and a merge waits for meetings and elections.
-        "Web/Accounts: Membership, Governance",
-        // Posts mark and split the paragraphs of a bill's text.
-        "Web/Bills: Legislation, Debate",
-        // An edition of the bylaws is checked against a conference's resolution, and recorded there.
-        "Web/Library: Debate, Governance",
-        // Referring a bill is one of the review's own actions.
-        "Web/PolicyAreas: Legislation, Governance",
-        // Every page builds on the shell, and its navigation names every area.
-        "Web/Shell: Platform, App",
-    ];
-
-    private static readonly Type[] Web = typeof(Program).Assembly.GetTypes();
+    private static readonly ImmutableArray<Type> Web = PageLibraries.Types;
 
     private static readonly ILookup<Type, Type> PartsBySlot = (
         from part in Web
@@ -33,24 +18,19 @@ public sealed class SlicesTests
         select (Slot: contract.GenericTypeArguments[0], Part: part)).ToLookup(pair => pair.Slot, pair => pair.Part);
 
     [Fact]
-    public void A_slice_has_one_folder_in_each_project() =>
-        Assert.Equal(InTwoAreas,
-            (from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js")
-             let path = file.Path.Split('/')
-             where path.Length > 4 && Enum.IsDefined(typeof(Area), path[2])
-             group Enum.Parse<Area>(path[2]) by $"{path[1].Split('.')[^1]}/{path[3]}" into slice
-             let areas = slice.Distinct().Order().ToList()
-             where areas.Count > 1
-             select $"{slice.Key}: {string.Join(", ", areas)}").Order(StringComparer.Ordinal));
+    public void A_slice_of_Domain_or_Grains_has_one_folder() =>
+        Assert.Empty(from file in FilesInAreas()
+                     group file.Path[2] by $"{file.Path[1]}/{file.Path[3]}" into slice
+                     where slice.Distinct().Count() > 1
+                     select slice.Key);
 
+    /// <summary>In the libraries of pages, a namespace is its folder, which the compiler checks.</summary>
     [Fact]
-    public void A_file_has_the_namespace_of_its_slice() =>
-        Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor")
-                     let path = file.Path.Split('/')
-                     where path.Length > 4 && Enum.IsDefined(typeof(Area), path[2])
-                     let declared = Regex.Match(file.Text, @"^@?namespace CalCities\.Collab\.(\w+)", RegexOptions.Multiline)
-                     where declared.Success && declared.Groups[1].Value != path[3]
-                     select file.Path);
+    public void A_file_of_Domain_or_Grains_has_the_namespace_of_its_slice() =>
+        Assert.Empty(from file in FilesInAreas()
+                     let declared = Regex.Match(file.Text, @"^namespace CalCities\.Collab\.(\w+)", RegexOptions.Multiline)
+                     where declared.Success && declared.Groups[1].Value != file.Path[3]
+                     select string.Join('/', file.Path));
 
     [Fact]
     public void Every_slot_has_a_part() =>
@@ -64,4 +44,11 @@ public sealed class SlicesTests
     public void Every_part_takes_its_slot_as_a_parameter() =>
         Assert.All(PartsBySlot.SelectMany(parts => parts),
             part => Assert.NotNull(part.GetProperty(nameof(IPart<>.At))!.GetCustomAttribute<ParameterAttribute>()));
+
+    private static IEnumerable<(string[] Path, string Text)> FilesInAreas() =>
+        from project in (string[])["src/CalCities.Collab.Domain", "src/CalCities.Collab.Grains"]
+        from file in Repository.Sources(project, ".cs")
+        let path = file.Path.Split('/')
+        where path.Length > 4
+        select (path, file.Text);
 }

@@ -2,6 +2,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Conferences;
 

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Dockets;

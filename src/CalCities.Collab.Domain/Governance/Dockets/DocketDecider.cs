@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Dockets;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Dockets;
 

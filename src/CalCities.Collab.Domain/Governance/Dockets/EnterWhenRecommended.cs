@@ -1,6 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using CalCities.Collab.Positions;
 

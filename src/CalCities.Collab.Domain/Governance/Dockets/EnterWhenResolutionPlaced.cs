@@ -1,5 +1,5 @@
 using CalCities.Collab.Conferences;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Dockets;
 

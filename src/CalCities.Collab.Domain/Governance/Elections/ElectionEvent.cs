@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Elections;

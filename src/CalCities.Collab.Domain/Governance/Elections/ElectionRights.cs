@@ -1,5 +1,5 @@
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 
 namespace CalCities.Collab.Elections;
 

@@ -1,5 +1,5 @@
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 

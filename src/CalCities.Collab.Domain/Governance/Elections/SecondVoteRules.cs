@@ -1,6 +1,7 @@
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 
 namespace CalCities.Collab.Elections;
 

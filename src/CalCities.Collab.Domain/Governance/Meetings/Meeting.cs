@@ -1,5 +1,8 @@
 using System.Diagnostics;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;

@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
 namespace CalCities.Collab.Meetings;

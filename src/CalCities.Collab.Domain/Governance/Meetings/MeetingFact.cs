@@ -1,5 +1,8 @@
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 

@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 

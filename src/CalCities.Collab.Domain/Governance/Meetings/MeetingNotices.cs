@@ -1,5 +1,6 @@
 using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Notices.NoticeAction;

@@ -1,3 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
+
 namespace CalCities.Collab.Meetings;
 
 using BallotsByVote = ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, Ballot>>;

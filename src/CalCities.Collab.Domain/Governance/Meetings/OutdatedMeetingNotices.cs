@@ -1,4 +1,5 @@
 using CalCities.Collab.Following;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Meetings;

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Referrals;

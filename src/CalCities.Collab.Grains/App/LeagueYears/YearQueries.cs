@@ -2,6 +2,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using Dapper;
 
 namespace CalCities.Collab.LeagueYears;

@@ -4,6 +4,7 @@ using CalCities.Collab.Briefings;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.StoredFiles;
 

@@ -1,5 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Meetings;
 

@@ -1,5 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Dockets;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
 

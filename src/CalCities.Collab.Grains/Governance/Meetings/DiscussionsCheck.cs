@@ -1,6 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Preparing;
 using Dapper;
 
 namespace CalCities.Collab.Meetings;

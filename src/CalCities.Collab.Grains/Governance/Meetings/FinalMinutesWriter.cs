@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 

@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Meetings;

@@ -1,3 +1,5 @@
+using CalCities.Collab.Meetings.Preparing;
+
 namespace CalCities.Collab.Meetings;
 
 [Alias("letterhead.ILetterheadGrain")]

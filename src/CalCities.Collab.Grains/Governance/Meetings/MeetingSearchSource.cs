@@ -1,4 +1,6 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Search;
 
 namespace CalCities.Collab.Meetings;

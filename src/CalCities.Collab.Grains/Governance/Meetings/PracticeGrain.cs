@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Meetings.Floor;
 
 namespace CalCities.Collab.Meetings;
 

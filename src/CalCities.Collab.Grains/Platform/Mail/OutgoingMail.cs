@@ -34,6 +34,9 @@ public static class MailKinds
     /// <summary>These go ahead of all others, in this order.</summary>
     public const string SignIn = "sign-in", BriefingLink = "briefing-link", Invitation = "invitation";
 
+    /// <summary>A confirmation, reminder or other news of a briefing.</summary>
+    public const string Briefing = "briefing";
+
     /// <summary>It goes to every member at once and can wait, so it goes last.</summary>
     public const string Weekly = "weekly";
 

@@ -2,6 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;

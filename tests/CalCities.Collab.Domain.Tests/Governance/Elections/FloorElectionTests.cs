@@ -1,5 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Elections.ElectionMeeting;
 using static CalCities.Collab.Elections.FloorSteps;

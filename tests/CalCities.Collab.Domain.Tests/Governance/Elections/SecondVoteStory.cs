@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Elections.ElectionMeeting;
 

@@ -1,4 +1,4 @@
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Record;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Elections;

@@ -1,6 +1,8 @@
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Elections.ElectionMeeting;
 
 namespace CalCities.Collab.Elections;

@@ -1,4 +1,6 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

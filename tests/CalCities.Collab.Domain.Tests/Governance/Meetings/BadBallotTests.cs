@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,6 +1,8 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.RecordCorrectionTests;

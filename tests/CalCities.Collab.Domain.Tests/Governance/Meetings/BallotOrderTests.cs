@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingPast;
 
 namespace CalCities.Collab.Meetings;

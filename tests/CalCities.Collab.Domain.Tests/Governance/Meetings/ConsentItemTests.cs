@@ -1,3 +1,6 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;

@@ -1,4 +1,6 @@
 using CalCities.Collab.Dockets;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;

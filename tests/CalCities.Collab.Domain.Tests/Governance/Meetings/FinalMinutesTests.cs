@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Meetings.MeetingCommand;
 using static CalCities.Collab.Meetings.MeetingPast;
 

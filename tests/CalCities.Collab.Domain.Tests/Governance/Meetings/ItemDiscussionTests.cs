@@ -1,5 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;

@@ -1,4 +1,5 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingPast;
 
 namespace CalCities.Collab.Meetings;

@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 using static CalCities.Collab.Meetings.MeetingPast;

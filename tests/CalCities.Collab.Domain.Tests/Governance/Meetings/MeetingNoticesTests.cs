@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Meetings.MeetingPast;
 

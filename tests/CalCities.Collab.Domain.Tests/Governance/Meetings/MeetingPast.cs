@@ -1,6 +1,9 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,5 +1,6 @@
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingCommand;
 using static CalCities.Collab.Meetings.MeetingPast;
 

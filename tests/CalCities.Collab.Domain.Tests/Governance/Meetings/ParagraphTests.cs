@@ -1,3 +1,5 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Meetings.ActionMinutesTests;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,3 +1,5 @@
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 using static CalCities.Collab.Meetings.MeetingPast;

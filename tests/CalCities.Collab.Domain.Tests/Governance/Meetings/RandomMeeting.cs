@@ -1,5 +1,8 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;

@@ -1,5 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

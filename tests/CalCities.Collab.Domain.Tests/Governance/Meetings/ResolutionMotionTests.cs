@@ -1,6 +1,8 @@
 using CalCities.Collab.Conferences;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,3 +1,5 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 

@@ -1,5 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Referrals.ReferralPast;
 using Room = CalCities.Collab.Meetings.MeetingPast;

@@ -1,6 +1,8 @@
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Simulation.Deed;

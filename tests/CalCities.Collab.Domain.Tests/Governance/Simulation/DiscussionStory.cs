@@ -2,6 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using static System.FormattableString;

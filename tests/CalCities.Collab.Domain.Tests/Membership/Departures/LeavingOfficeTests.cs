@@ -2,6 +2,7 @@ using CalCities.Collab.Applications;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Members.DepartureLeague;

@@ -2,6 +2,7 @@ using CalCities.Collab.BillLists;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 using static CalCities.Collab.Threads.ThreadNotices;
@@ -31,8 +32,8 @@ public sealed class InboxRowTests
         InboxKind[] ofThreads = [InboxKind.Threads, InboxKind.Mentions, InboxKind.Replies];
         NoticeType[] others =
         [
-            BillListNotices.Assigned, PolicyAreas.BillReviewNotices.Assigned, Meetings.StatementNotices.Statement,
-            Meetings.CorrectionNotices.OfYourName,
+            BillListNotices.Assigned, PolicyAreas.BillReviewNotices.Assigned, StatementNotices.Statement,
+            CorrectionNotices.OfYourName,
         ];
         foreach (var news in NoticeTypes.ByName.Values.Except(others).Where(type => ofThreads.Contains(type.Kind)))
             Assert.True(reads == (InboxList.For(viewer, new([Post(1, news, readers)])).Rows.Length == 1), $"{who}: {news}");

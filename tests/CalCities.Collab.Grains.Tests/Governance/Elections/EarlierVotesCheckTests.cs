@@ -1,6 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

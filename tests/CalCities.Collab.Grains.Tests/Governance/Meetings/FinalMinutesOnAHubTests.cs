@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Meetings;

@@ -1,5 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

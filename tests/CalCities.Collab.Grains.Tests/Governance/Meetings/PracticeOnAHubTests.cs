@@ -2,6 +2,7 @@ using CalCities.Collab.Backups;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Dapper;

@@ -1,5 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 

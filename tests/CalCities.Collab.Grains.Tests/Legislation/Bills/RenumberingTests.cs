@@ -4,6 +4,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;

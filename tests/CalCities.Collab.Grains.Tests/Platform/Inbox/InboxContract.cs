@@ -7,6 +7,8 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;

@@ -1,6 +1,7 @@
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 

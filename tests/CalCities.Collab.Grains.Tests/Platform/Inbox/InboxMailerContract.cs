@@ -8,6 +8,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;

@@ -6,6 +6,7 @@ using System.Text.Json.Serialization.Metadata;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
 

@@ -5,6 +5,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;

@@ -1,5 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Xunit;

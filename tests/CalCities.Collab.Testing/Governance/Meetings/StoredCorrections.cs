@@ -1,3 +1,5 @@
+using CalCities.Collab.Meetings.Floor;
+
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Stored meetings can hold a clerk's correction of one ballot, which no command records any more.</summary>

@@ -2,6 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Conferences;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Simulation;
 

@@ -1,6 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 

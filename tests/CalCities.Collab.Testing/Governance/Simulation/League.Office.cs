@@ -3,6 +3,7 @@ using CalCities.Collab.Conferences;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;

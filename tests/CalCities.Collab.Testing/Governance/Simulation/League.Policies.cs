@@ -1,5 +1,6 @@
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Simulation;

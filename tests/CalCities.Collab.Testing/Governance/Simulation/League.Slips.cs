@@ -1,4 +1,6 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
 namespace CalCities.Collab.Simulation;

@@ -5,6 +5,7 @@ using CalCities.Collab.Conferences;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using Xunit;

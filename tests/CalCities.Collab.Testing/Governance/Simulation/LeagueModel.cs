@@ -1,6 +1,8 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Library;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 

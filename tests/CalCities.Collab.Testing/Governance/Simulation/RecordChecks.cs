@@ -3,6 +3,8 @@ using CalCities.Collab.Conferences;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Voting;

@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +26,7 @@ public sealed class OnePositionTests : PagesOnAHub
     protected override void Exchange(IServiceCollection services)
     {
         JSInterop.Mode = JSRuntimeMode.Loose;
-        services.AddMudServices().AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(BillDesk).Assembly));
+        services.AddMudServices().AddSingleton(PageLibraries.Rights);
     }
 
     protected override async Task Begin()

@@ -7,6 +7,7 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;

@@ -1,7 +1,9 @@
 using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Api;
 

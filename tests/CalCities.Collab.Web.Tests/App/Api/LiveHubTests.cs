@@ -3,6 +3,7 @@ using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hosting;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;

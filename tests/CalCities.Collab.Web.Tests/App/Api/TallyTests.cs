@@ -1,7 +1,9 @@
 using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 

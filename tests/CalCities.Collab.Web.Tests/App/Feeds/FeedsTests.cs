@@ -9,6 +9,7 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
@@ -22,7 +23,7 @@ namespace CalCities.Collab.Feeds;
 /// <summary>Feeds as calendars and readers get them: without a session, by the whole program, read back by parsers that know nothing of it.</summary>
 public sealed partial class FeedsTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
-    private static readonly Meetings.Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
+    private static readonly Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeSeconds(TestClock.Now.AddDays(9).ToUnixTimeSeconds());
     private static int daysTaken;
 

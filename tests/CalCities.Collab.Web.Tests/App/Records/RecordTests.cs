@@ -9,6 +9,8 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
@@ -133,7 +135,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         await hub.CaughtUp();
         foreach (var command in new MeetingCommand[]
         {
-            new MeetingCommand.Schedule(group, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, [])),
+            new MeetingCommand.Schedule(group, "June", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)), new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, [])),
             new MeetingCommand.PostAgenda(), new MeetingCommand.OpenRoll(group), new MeetingCommand.CheckIn(mayor, mayor, false), new MeetingCommand.CallToOrder(), new MeetingCommand.CallItem(1),
             new MeetingCommand.MakeMotion(mayor, MotionKind.Main, new MotionWords(null, "", "to write")), new MeetingCommand.OpenVote(1, VoteMethod.RollCall), new MeetingCommand.Cast(1, mayor, Choice.Yes, 1),
         })

@@ -3,6 +3,8 @@ using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;

@@ -2,7 +2,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing.Debates;
 
 namespace CalCities.Collab.Threads;
 

@@ -7,6 +7,8 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads.Asking;
+using CalCities.Collab.Threads.Email;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;

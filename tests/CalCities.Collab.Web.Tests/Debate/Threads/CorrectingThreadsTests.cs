@@ -7,6 +7,7 @@ using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads.Attachments;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Threads;

@@ -5,6 +5,7 @@ using CalCities.Collab.Feeds;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing.Debates;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

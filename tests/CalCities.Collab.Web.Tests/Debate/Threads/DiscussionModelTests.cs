@@ -1,7 +1,10 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text.Json;
-using CalCities.Collab.Live;
+using CalCities.Collab.Live.Html;
+using CalCities.Collab.Live.Watching;
+using CalCities.Collab.Threads.Posts;
+using CalCities.Collab.Threads.Writing;
 
 namespace CalCities.Collab.Threads;
 

@@ -1,4 +1,5 @@
 using Bunit;
+using CalCities.Collab.Threads.Writing;
 
 namespace CalCities.Collab.Threads;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Bunit;
+using CalCities.Collab.Threads.Writing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Threads.WritingBox;
 

@@ -1,5 +1,6 @@
 using Bunit;
 using CalCities.Collab.Live;
+using CalCities.Collab.Threads.Writing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Threads;

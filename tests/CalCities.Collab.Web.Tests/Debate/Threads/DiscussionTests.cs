@@ -3,8 +3,11 @@ using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads.Writing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -284,9 +287,9 @@ public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClas
         page.InvokeAsync(() =>
         {
             var section = page.Find("[data-topic]");
-            var press = new Live.Press(id ?? Guid.NewGuid().ToString("N"), section.GetAttribute("data-topic")!, body!)
+            var press = new Live.Presses.Press(id ?? Guid.NewGuid().ToString("N"), section.GetAttribute("data-topic")!, body!)
             {
-                Seen = seen ?? Live.Press.Number(section.GetAttribute("data-seen")!),
+                Seen = seen ?? Live.Presses.Press.Number(section.GetAttribute("data-seen")!),
             };
             return page.FindComponent<Discussion>().Instance.OnPress(press);
         });

@@ -4,6 +4,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,6 +2,8 @@ using System.Text;
 using Bunit;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing.Debates;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Threads;
 using static System.FormattableString;
 

@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
@@ -23,7 +24,7 @@ public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFi
     protected override void Exchange(IServiceCollection services)
     {
         JSInterop.Mode = JSRuntimeMode.Loose;
-        services.AddMudServices().AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(BillDesk).Assembly));
+        services.AddMudServices().AddSingleton(PageLibraries.Rights);
     }
 
     protected override async Task Begin()

@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using CalCities.Collab.Bills.Analyses;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;

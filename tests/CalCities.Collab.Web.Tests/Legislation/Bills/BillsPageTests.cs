@@ -2,6 +2,8 @@ using System.Security.Claims;
 using AngleSharp.Html.Dom;
 using Bunit;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

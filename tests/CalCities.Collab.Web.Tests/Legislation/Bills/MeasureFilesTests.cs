@@ -3,6 +3,7 @@ using AngleSharp.Html.Parser;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Papers.Binding;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
@@ -59,7 +60,7 @@ public sealed class MeasureFilesTests : IAsyncLifetime
     {
         using var answer = await Send(staff, "proposed.pdf", Papers.SomePdfs.Boxed(), "boxed");
 
-        Assert.Equal([$"file: The file was not added. {Papers.PdfRefusals.Covered(1).Sentence}"], await answer.Errors());
+        Assert.Equal([$"file: The file was not added. {PdfRefusals.Covered(1).Sentence}"], await answer.Errors());
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Voting;

@@ -1,4 +1,4 @@
-using CalCities.Collab.Threads;
+using CalCities.Collab.Threads.Passages;
 
 namespace CalCities.Collab.Bills;
 

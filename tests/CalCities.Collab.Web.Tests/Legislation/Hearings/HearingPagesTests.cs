@@ -3,6 +3,7 @@ using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
+using CalCities.Collab.Hearings.Week;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Components;

@@ -1,6 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
+using CalCities.Collab.Hearings.Reporters;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;

@@ -1,11 +1,13 @@
 using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Dockets;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Preparing.Agenda;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;

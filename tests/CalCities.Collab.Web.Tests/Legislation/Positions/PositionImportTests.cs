@@ -8,6 +8,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.PolicyAreas;
+using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Spreadsheets;

@@ -4,6 +4,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Threads.Writing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
 

@@ -7,6 +7,8 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;

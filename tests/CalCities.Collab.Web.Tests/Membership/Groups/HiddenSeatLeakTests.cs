@@ -11,6 +11,8 @@ using CalCities.Collab.Front;
 using CalCities.Collab.LeagueYears;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
@@ -30,7 +32,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     /// <summary>The appointer that outsiders get, since the demonstration has caucuses with open rosters.</summary>
     private const string StandIn = "\"president-or-caucus\"";
 
-    private static readonly Meetings.Place Hall = new("City hall", "", "", "", true);
+    private static readonly Place Hall = new("City hall", "", "", "", true);
     private static readonly string[] Tabs = ["discussions", "meetings", "bills", "people"];
 
     private GroupId caucus;

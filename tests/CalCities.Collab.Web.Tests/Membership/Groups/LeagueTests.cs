@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Demo;
+using CalCities.Collab.Groups.Maps;
 
 namespace CalCities.Collab.Groups;
 
@@ -22,7 +23,7 @@ public sealed class LeagueTests
     [Fact]
     public void Every_group_but_the_coastal_regions_has_a_symbol_that_the_file_holds()
     {
-        var file = XElement.Load(Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "wwwroot", "group-marks.svg"));
+        var file = XElement.Load(Path.Combine(Repository.Root, "src", "CalCities.Collab.Web.Membership", "wwwroot", "group-marks.svg"));
         var marked = League.Groups.Where(one => one.Kind != GroupKind.Region).Select(one => one.Group).ToHashSet();
 
         Assert.Equal(marked, file.Elements().Select(symbol => new GroupId((string)symbol.Attribute("id")!)).ToHashSet());

@@ -1,5 +1,7 @@
 using Bunit;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;

@@ -1,6 +1,8 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
 using CalCities.Collab.Voting;

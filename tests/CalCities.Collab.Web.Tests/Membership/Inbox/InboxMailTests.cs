@@ -5,6 +5,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;

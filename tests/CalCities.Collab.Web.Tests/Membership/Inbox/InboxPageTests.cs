@@ -4,6 +4,7 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;

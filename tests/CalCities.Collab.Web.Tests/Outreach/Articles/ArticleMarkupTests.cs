@@ -1,4 +1,4 @@
-using CalCities.Collab.Threads;
+using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Articles;
 

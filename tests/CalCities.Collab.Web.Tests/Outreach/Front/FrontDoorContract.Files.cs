@@ -4,6 +4,7 @@ using CalCities.Collab.Articles;
 using CalCities.Collab.Files;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
+using CalCities.Collab.Papers.Binding;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using CalCities.Collab.Contributions;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Design;
@@ -25,7 +26,7 @@ public sealed class PageTabTests
     /// </summary>
     [Fact]
     public void Only_pages_take_parameters_from_the_query() => Assert.Empty(
-        from type in typeof(PageTab).Assembly.GetTypes()
+        from type in PageLibraries.Types
         where !type.IsDefined(typeof(RouteAttribute)) && !type.Name.EndsWith("Desk", StringComparison.Ordinal)
         from property in type.GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
         where property.IsDefined(typeof(SupplyParameterFromQueryAttribute))

@@ -1,6 +1,6 @@
 using Bunit;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Live;
+using CalCities.Collab.Live.Presses;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Design;

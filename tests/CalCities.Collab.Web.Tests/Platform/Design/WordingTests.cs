@@ -3,6 +3,7 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using CalCities.Collab.Contributions;
 
 namespace CalCities.Collab.Design;
 
@@ -10,8 +11,6 @@ namespace CalCities.Collab.Design;
 [Quick]
 public sealed class WordingTests
 {
-    private static readonly string Web = Path.Combine(Repository.Root, "src", "CalCities.Collab.Web");
-
     /// <summary>How the code's comments begin: the generator of the API's reference copies them all into the program.</summary>
     private static readonly string[] Comments =
     [
@@ -24,9 +23,9 @@ public sealed class WordingTests
 
     private static readonly string[] Texts =
     [
-        .. new[] { typeof(ICommand), typeof(Cluster), typeof(Card) }.SelectMany(type => TextsOf(type.Assembly.Location))
-            .Concat(Directory.GetDirectories(Web).Where(folder => Path.GetFileName(folder) is not ("bin" or "obj"))
-                .SelectMany(folder => Directory.GetFiles(folder, "*.js", SearchOption.AllDirectories)).SelectMany(TextsOfScript))
+        .. PageLibraries.All.Concat([PageLibraries.Program, typeof(ICommand).Assembly, typeof(Cluster).Assembly])
+            .SelectMany(assembly => TextsOf(assembly.Location))
+            .Concat(Repository.Sources("src", ".js").SelectMany(script => TextsOfScript(script.Text)))
             .Where(IsForPeople).Select(text => text.Replace('’', '\'')),
     ];
 
@@ -60,8 +59,8 @@ public sealed class WordingTests
     private static bool IsForPeople(string text) =>
         text.Trim().Contains(' ', StringComparison.Ordinal) && !Regex.IsMatch(text, @"^\s*(select|insert|update) |\w = ");
 
-    private static IEnumerable<string> TextsOfScript(string file) =>
-        File.ReadLines(file).SelectMany(line => Regex.Matches(line.Split("//")[0], "'[^']*'|`[^`]*`")).Select(text => text.Value);
+    private static IEnumerable<string> TextsOfScript(string script) =>
+        script.Split('\n').SelectMany(line => Regex.Matches(line.Split("//")[0], "'[^']*'|`[^`]*`")).Select(text => text.Value);
 
     private static IEnumerable<string> TextsOf(string assembly)
     {

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text;
 using Bunit;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Spreadsheets;
 using Microsoft.AspNetCore.Components;
@@ -14,7 +15,7 @@ public sealed class DeskTests : PagesOnAHub
     protected override void Exchange(IServiceCollection services)
     {
         JSInterop.Mode = JSRuntimeMode.Loose;
-        services.AddMudServices().AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Desk).Assembly));
+        services.AddMudServices().AddSingleton(PageLibraries.Rights);
     }
 
     protected override Task Begin() => Task.CompletedTask;
@@ -44,7 +45,7 @@ public sealed class DeskPagesTests
     [Fact]
     public void Only_the_desks_use_MudBlazor_and_each_is_a_document_of_its_own()
     {
-        var desks = typeof(Desk).Assembly.GetTypes().Where(page => page.IsDefined(typeof(UsesMudBlazorAttribute))).ToList();
+        var desks = PageLibraries.Types.Where(page => page.IsDefined(typeof(UsesMudBlazorAttribute))).ToList();
 
         Assert.Equal(
             [

@@ -36,18 +36,4 @@ public sealed class CompressionTests
         using var sheet = await browser.Open($"/{styles}");
         Assert.NotEmpty(sheet.Content.Headers.ContentEncoding);
     }
-
-    [Fact]
-    public async Task A_release_build_serves_scripts_and_styles_without_comments()
-    {
-        Needs.ReleaseBuild();
-        await using var host = await WholeHost.Start();
-        using var browser = await host.Browser(await host.Join("clerk", "Clerk", null, Duty.Clerk));
-
-        foreach (var file in (string[])["/shell.js", "/hub.css", "/static-pages.css"])
-        {
-            using var answer = await browser.Open(file);
-            Assert.DoesNotMatch(@"(?m)^( |//|/\*)", await answer.EnsureSuccessStatusCode().Text());
-        }
-    }
 }

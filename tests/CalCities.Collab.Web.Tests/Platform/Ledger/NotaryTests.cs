@@ -2,6 +2,8 @@ using System.Net;
 using System.Text;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;

@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using Bunit;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

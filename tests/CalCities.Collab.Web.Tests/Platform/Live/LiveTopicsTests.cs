@@ -1,4 +1,6 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.SharedViews;
+using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Threads;
 using static CalCities.Collab.Live.MemoryLog;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using CalCities.Collab.Live.SharedViews;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

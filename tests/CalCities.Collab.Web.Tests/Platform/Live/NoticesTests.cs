@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.Subscriptions;
 using CsCheck;
 
 namespace CalCities.Collab.Live;

@@ -1,4 +1,5 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Threads;
 using static CalCities.Collab.Live.MemoryLog;
 

@@ -1,4 +1,6 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.SharedViews;
+using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;

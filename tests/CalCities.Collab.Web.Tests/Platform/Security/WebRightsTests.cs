@@ -1,5 +1,7 @@
 using System.Reflection;
 using CalCities.Collab.Api;
+using CalCities.Collab.Architecture;
+using CalCities.Collab.Contributions;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -9,7 +11,7 @@ namespace CalCities.Collab.Security;
 
 public sealed class WebRightsTests
 {
-    private static readonly RightsTable Rights = new(typeof(ICommand).Assembly, typeof(Program).Assembly);
+    private static readonly RightsTable Rights = PageLibraries.Rights;
 
     /// <summary>All that the program answers, mapped as Program.cs maps it but not started.</summary>
     [Fact, Everyday]
@@ -57,26 +59,26 @@ public sealed class WebRightsTests
     }
 
     [Fact]
-    public async Task The_right_to_a_page_or_an_endpoint_is_declared_in_its_own_folder()
+    public async Task The_right_to_a_page_or_an_endpoint_is_declared_in_its_own_slice()
     {
         var database = Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString("N"));
         await using var app = Program.Build(["--Demo:Enabled=true", $"--ConnectionStrings:Hub=Data Source={database}"]);
-        var declaredIn = (from type in typeof(Program).Assembly.GetTypes()
+        var declaredIn = (from type in PageLibraries.Types
                           where typeof(IRights).IsAssignableFrom(type)
                           from row in (ImmutableArray<Right>)type.GetProperty(nameof(IRights.Rows))!.GetValue(null)!
                           from act in row.Acts
-                          select (act, type.Namespace)).ToLookup(pair => pair.act, pair => pair.Namespace, StringComparer.Ordinal);
+                          select (act, Slice: Naming.SliceOf(type))).ToLookup(pair => pair.act, pair => pair.Slice, StringComparer.Ordinal);
 
         Assert.Empty(from source in ((IEndpointRouteBuilder)app).DataSources
                      from endpoint in source.Endpoints.OfType<RouteEndpoint>()
                      let handler = endpoint.Metadata.GetMetadata<ComponentTypeMetadata>()?.Type
                          ?? endpoint.Metadata.GetMetadata<MethodInfo>()?.DeclaringType
-                     where handler?.Assembly == typeof(Program).Assembly
+                     where handler is not null && PageLibraries.Types.Contains(handler)
                      from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]
                      let act = RightsGate.ActOf(endpoint, method)
-                     from folder in declaredIn[act]
-                     where folder != handler.Namespace
-                     select $"{act} is answered in {handler.Namespace}, but its right is in {folder}");
+                     from slice in declaredIn[act]
+                     where slice != Naming.SliceOf(handler)
+                     select $"{act} is answered in {handler.Namespace}, but its right is in {slice}");
     }
 
     /// <summary>A form that another site's page sends with a member's cookie does nothing: programs, who have no cookie, are the exception; and mail programs, who stop a kind of mail by a secret in the address (RFC 8058). An uploaded extract asks for it itself, before a gigabyte is written: ImportsPageTests sees it.</summary>
@@ -104,7 +106,7 @@ public sealed class WebRightsTests
     /// <summary>Within a circuit no request is made from page to page, so the gate sees none: a page that not everyone may open is one that circuits don't route to.</summary>
     [Fact]
     public void A_page_that_only_some_may_open_is_not_reached_from_within_a_circuit() =>
-        Assert.Empty(from type in typeof(Program).Assembly.GetTypes()
+        Assert.Empty(from type in PageLibraries.Types
                      from route in type.GetCustomAttributes<RouteAttribute>()
                      where type.GetCustomAttribute<ExcludeFromInteractiveRoutingAttribute>() is null
                      from row in Rights.Of($"page {route.Template}")

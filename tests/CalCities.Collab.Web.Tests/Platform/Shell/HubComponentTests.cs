@@ -1,4 +1,5 @@
 using Bunit;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Live;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,7 +25,7 @@ public sealed class HubComponentTests : BunitContext
 
     [Fact]
     public void Every_Razor_component_has_this_base_but_for_layouts_and_boundaries() =>
-        Assert.Empty(from type in typeof(HubComponent).Assembly.GetTypes()
+        Assert.Empty(from type in PageLibraries.Types
                      where type.IsAssignableTo(typeof(ComponentBase)) && !type.IsAssignableTo(typeof(HubComponent))
                      where !type.IsAssignableTo(typeof(LayoutComponentBase)) && !type.IsAssignableTo(typeof(ErrorBoundaryBase))
                      // These make no calls, or are never in a circuit.

@@ -9,7 +9,8 @@ public sealed partial class HubThemeTests
     [Fact]
     public void MudBlazors_palette_is_that_of_the_style_sheet_in_light_and_dark()
     {
-        var tokens = Token().Matches(File.ReadAllText(Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "wwwroot", "hub.css")))
+        var styles = Path.Combine(Repository.Root, "src", "CalCities.Collab.Web.Platform", "wwwroot", "hub.css");
+        var tokens = Token().Matches(File.ReadAllText(styles))
             .DistinctBy(match => match.Groups[1].Value, StringComparer.Ordinal)
             .ToDictionary(match => match.Groups[1].Value, match => (Light: match.Groups[2].Value, Dark: match.Groups[3].Value), StringComparer.Ordinal);
 

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Bunit;
 using Bunit.TestDoubles;
+using CalCities.Collab.Meetings.Floor.Alerts;
 using CalCities.Collab.Settings;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,7 +17,7 @@ public sealed class MainLayoutTests : BunitContext
     {
         signedIn = this.AddAuthorization();
         ComponentFactories.AddStub<CalCities.Collab.Inbox.Bell>();
-        ComponentFactories.AddStub<Meetings.VoteAlerts>();
+        ComponentFactories.AddStub<VoteAlerts>();
         ComponentFactories.AddStub<Places>();
         Services.AddSingleton<Kernel.Outage>();
     }

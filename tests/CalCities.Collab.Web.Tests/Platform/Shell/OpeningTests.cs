@@ -1,8 +1,11 @@
 using System.Reflection;
 using System.Security.Claims;
 using Bunit;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.SharedViews;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -24,12 +27,6 @@ public sealed class OpeningTests : BunitContext
         Services.AddSingleton(log.Topics).AddScoped<CircuitLine>().AddSingleton<TimeProvider>(log.Clock);
         Services.AddSingleton<ICommandDispatcher>(new LiveComponentTests.OpenDispatcher(log));
         this.AddAuthorization().SetAuthorized(me.Value).SetClaims(new Claim(ClaimTypes.NameIdentifier, me.Value));
-        ComponentFactories.AddStub<Routes>(_ => page =>
-        {
-            page.OpenComponent<GroupPanel>(0);
-            page.AddComponentParameter(1, nameof(GroupPanel.Slug), "eq");
-            page.CloseComponent();
-        });
     }
 
     private MemoryStream<GroupEvent> Eq => log.Of<GroupEvent>(new GroupId("eq").Stream);
@@ -130,7 +127,7 @@ public sealed class OpeningTests : BunitContext
 
         // The banner asks only who is signed in, which is known.
         Assert.Equal(onNoLivePage,
-            from type in typeof(Opening).Assembly.GetTypes()
+            from type in PageLibraries.Types
             where (type.GetMethod("OnInitializedAsync", Own) ?? type.GetMethod("OnParametersSetAsync", Own)) is not null
             where !type.IsAbstract && !type.IsAssignableTo(typeof(ReadingComponent))
             where !type.IsDefined(typeof(ExcludeFromInteractiveRoutingAttribute))
@@ -150,6 +147,6 @@ public sealed class OpeningTests : BunitContext
     private IRenderedComponent<Opening> Open(bool isLive)
     {
         SetRendererInfo(new RendererInfo(isLive ? "Server" : "Static", isLive));
-        return Render<Opening>();
+        return Render<Opening>(opening => opening.AddChildContent<GroupPanel>(panel => panel.Add(one => one.Slug, "eq")));
     }
 }

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using CalCities.Collab.Papers;
+using CalCities.Collab.Papers.Binding;
 using SkiaSharp;
 
 namespace CalCities.Collab.Shell;

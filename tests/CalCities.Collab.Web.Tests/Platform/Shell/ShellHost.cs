@@ -2,6 +2,8 @@ using System.Net;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Bills.Analyses;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Front;
 using CalCities.Collab.Hosting;
@@ -59,7 +61,8 @@ public sealed class ShellHost : IAsyncDisposable
         builder.Services.AddSingleton<InboxReader>();
         builder.Services.AddSingleton<MailLinks>().AddSingleton<MailAnswers>().AddSingleton<AnswerMailWriter>();
         builder.AddPages();
-        builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Pages).Assembly, typeof(ShellHost).Assembly));
+        builder.Services.AddSingleton(
+            new RightsTable([typeof(ICommand).Assembly, .. PageLibraries.All, PageLibraries.Program, typeof(ShellHost).Assembly]));
         SharedByHosts.GiveTo(builder.Services);
         var built = builder.Build();
         built.MapPages();

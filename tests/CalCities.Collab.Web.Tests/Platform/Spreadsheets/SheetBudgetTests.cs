@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.Text;
-using CalCities.Collab.Legislators;
+using CalCities.Collab.Legislators.Importing;
 using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.Spreadsheets;

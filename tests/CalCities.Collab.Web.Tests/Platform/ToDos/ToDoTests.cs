@@ -6,6 +6,7 @@ using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;

@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Decides what happens in the room: the roll, speakers, motions, votes and elections.</summary>
 internal static class FloorDecider

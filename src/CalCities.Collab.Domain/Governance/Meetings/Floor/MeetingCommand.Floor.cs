@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// What the room showed when a button was pressed. Never the stream's version, which counts hidden ballots. Vote: the last one that was

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Meetings;
 

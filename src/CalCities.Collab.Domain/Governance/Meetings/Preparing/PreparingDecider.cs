@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Decides what happens before a meeting: its time, agenda, packet and invitations.</summary>
 internal static class PreparingDecider

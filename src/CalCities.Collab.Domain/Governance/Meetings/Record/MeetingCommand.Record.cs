@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 

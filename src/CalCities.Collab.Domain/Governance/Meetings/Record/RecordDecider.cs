@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
+
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Decides what changes the record: Undo, corrections, disputes, a record from paper, and the minutes.</summary>
 internal static class RecordDecider

@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
-using static CalCities.Collab.Meetings.PracticeCast;
+using static CalCities.Collab.Meetings.Floor.PracticeCast;
 
 namespace CalCities.Collab.Meetings;
 

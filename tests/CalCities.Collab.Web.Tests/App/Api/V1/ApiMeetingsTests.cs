@@ -4,6 +4,8 @@ using System.Text.Json;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
@@ -32,7 +34,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
         follower = await host.Join("follower", "Reader", null, Duty.Follower);
         await host.Do(Eq, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), Tally = TallyPolicy.AfterClose }));
         await CaughtUp();
-        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)));
+        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)));
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, new MotionWords(null, "", "Write to the author"), [])));
     }
 

@@ -5,6 +5,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Threads;
@@ -58,7 +59,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
         await CaughtUp();
         Assert.IsType<Outcome.Recorded>(await host.Dispatcher.Execute(Caller.InProcess(new("chair")), new MeetingId("june"), new CommandId("schedule"),
-            new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), Cancel));
+            new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)), Cancel));
         await Open("private", Readers.GroupOnly);
         await Say("chair", "private", new ThreadCommand.Post(new("p2"), null, null, Stance.None, Hidden, []));
         await Say("chair", "private", new ThreadCommand.Hide(new("p2"), "Rude"));

@@ -1,6 +1,7 @@
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads.Email;
 using MimeKit;
 
 namespace CalCities.Collab.Threads;

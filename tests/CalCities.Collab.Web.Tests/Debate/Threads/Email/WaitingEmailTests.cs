@@ -5,6 +5,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Threads.Email;
 using Microsoft.Extensions.DependencyInjection;
 using MimeKit;
 

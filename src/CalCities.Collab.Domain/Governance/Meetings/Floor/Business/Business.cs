@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What is before the body: the item, the motions on it, a point of order, and what is done.</summary>
 public sealed record Business

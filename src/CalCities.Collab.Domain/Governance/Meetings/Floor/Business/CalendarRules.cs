@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A member takes an item out of the consent calendar, or is recorded apart on it.</summary>
 internal static class CalendarRules

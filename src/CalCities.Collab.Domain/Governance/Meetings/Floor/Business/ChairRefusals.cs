@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What stands against the clerk's acting for whoever presides.</summary>
 public static class ChairRefusals

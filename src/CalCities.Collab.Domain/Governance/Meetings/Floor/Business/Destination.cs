@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Where a motion to refer or postpone sends its item. Name: as it read when the motion was made.</summary>
 public sealed record Destination(GroupId Group, string Name)

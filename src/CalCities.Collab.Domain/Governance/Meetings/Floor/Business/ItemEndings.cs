@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Every item ends in a stated way, and what isn't decided keeps waiting.</summary>
 public static class ItemEndings

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The chair calls an item, leads it through its stages, and finishes it.</summary>
 internal static class ItemRules

@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a Yes and a No would do, and what a result means, in plain words.</summary>
 public static class MotionEffects

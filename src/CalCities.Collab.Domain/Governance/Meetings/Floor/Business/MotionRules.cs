@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Motions are made, seconded, reworded and withdrawn. Which is in order when, the <see cref="Parliamentarian"/> says.</summary>
 internal static class MotionRules

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A motion with an effect gets its operative words from that effect, so that the two can't disagree.</summary>
 public static partial class OperativeWords

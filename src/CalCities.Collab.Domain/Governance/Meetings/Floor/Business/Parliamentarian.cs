@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What is in order at this moment, by the body's rules of order: it describes the session to <see cref="Moves"/>.</summary>
 public static class Parliamentarian

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What the result of a vote does to the business, and how voiding it takes that back.</summary>
 internal static class ResultFold

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A motion that is pending. Wording counts its words' changes from 1.</summary>
 public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionKind Kind, MotionWords Words, int Wording, MemberId? Second,

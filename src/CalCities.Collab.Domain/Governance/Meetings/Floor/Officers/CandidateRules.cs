@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Record;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A candidate takes part in her election like any member, but neither runs it nor corrects it.</summary>
 internal static class CandidateRules

@@ -1,7 +1,7 @@
 using CalCities.Collab.Elections;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// What a vote on a candidate needs beyond any other vote. Officers keep the roll, so it can't decide who takes part once the office has

@@ -1,8 +1,9 @@
 using CalCities.Collab.Elections;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The business as officers are nominated and voted on. In older logs, nominations only list names.</summary>
 internal static class ElectionFold

@@ -1,7 +1,7 @@
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// The election of one officer in a meeting. Each candidate is put to an ordinary vote, in the order of nomination, and the first one to

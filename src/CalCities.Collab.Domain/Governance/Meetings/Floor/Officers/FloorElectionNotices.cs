@@ -1,9 +1,10 @@
 using CalCities.Collab.Elections;
 using CalCities.Collab.Following;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What can't wait for a member's statement: an answer that was entered for her, and a vote that waits for her.</summary>
 public sealed class FloorElectionNotices : INoticeRules<MeetingEvent, MeetingView>

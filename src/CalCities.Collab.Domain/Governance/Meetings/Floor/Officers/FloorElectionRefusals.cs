@@ -1,6 +1,7 @@
 using CalCities.Collab.Elections;
+using CalCities.Collab.Meetings.Record;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What stands against electing an officer in a meeting.</summary>
 public static class FloorElectionRefusals

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A chair who lost must not be able to stay in office by never adjourning.</summary>
 public sealed class HandOverWhenDayEnds : IDeadline<MeetingEvent, MeetingCommand>

@@ -3,7 +3,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Members nominate, nominees answer, and the chair puts each candidate to the vote.</summary>
 internal static class NominationRules

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The group seats those whom its meeting elected, and follows a correction of that.</summary>
 public sealed class SeatWhenSettled : IPolicy<MeetingEvent, GroupCommand>

@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>New officers take over when the meeting that elected them adjourns, so that those who ran it can finish it.</summary>
 public static class Takeover

@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Motions that add, amend or repeal a policy, and what their votes mean outside the meeting.</summary>
 public static class PolicyMotionRules

@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Library;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The policy book follows the votes of a body that decides.</summary>
 public sealed class ReviseBookWhenVoted : IPolicy<MeetingEvent, DocumentCommand>

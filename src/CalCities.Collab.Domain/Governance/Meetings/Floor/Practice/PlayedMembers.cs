@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a played member does, once nothing has happened for this long.</summary>
 public sealed record Cue(MemberId By, MeetingCommand Command, TimeSpan Pause);

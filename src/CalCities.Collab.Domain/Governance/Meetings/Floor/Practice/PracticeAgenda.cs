@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a practice meeting is about. It names no bill, so that nothing in it reads as a position of the league.</summary>
 public static class PracticeAgenda

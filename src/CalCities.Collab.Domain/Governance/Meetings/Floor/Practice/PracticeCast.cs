@@ -1,7 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The made-up people of a practice meeting. None has an account: no member's id can hold a space of any kind.</summary>
 public static class PracticeCast

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A practice meeting, and the played members who have raised a hand in it: each does so once.</summary>
 public sealed record PracticeMeeting(Meeting Meeting, ImmutableArray<MemberId> HaveAsked);

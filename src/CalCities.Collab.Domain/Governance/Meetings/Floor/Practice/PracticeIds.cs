@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// A practice meeting's id names its day, its number on that day, and its chair: "practice~20261226-1-eq-chair". So the id says whose it

@@ -1,7 +1,8 @@
 using CalCities.Collab.Conferences;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A conference's two meetings get its resolutions directly, because a docket adds nothing to a posted agenda.</summary>
 public sealed class AddResolutionWhenPlaced : IPolicy<ConferenceEvent, MeetingCommand>

@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a body has done with a resolution, by a vote that stands.</summary>
 /// <param name="Verdict">Null if it referred it, or if a motion to approve it failed.</param>

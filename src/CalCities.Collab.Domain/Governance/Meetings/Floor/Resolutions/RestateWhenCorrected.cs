@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A resolution's trail has its count, so a corrected ballot must reach it.</summary>
 public sealed class RestateWhenCorrected : IPolicy<MeetingEvent, MeetingCommand>

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Members come and go: by their own word, or as chair and clerk see it.</summary>
 internal static class AttendanceRules

@@ -1,6 +1,6 @@
 using static System.FormattableString;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The credentials desk: who holds each seat's vote, and the report on that.</summary>
 public static class CredentialRules

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A group's seats as a roll has them. Alternates: those who are named for no single seat, but for their city's.</summary>
 internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies)

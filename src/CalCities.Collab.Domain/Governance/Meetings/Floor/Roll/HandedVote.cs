@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A seat whose vote is with an alternate. It stays there until the holder is checked in again.</summary>
 public sealed record HandedVote(MemberId Holder, MemberId Alternate)

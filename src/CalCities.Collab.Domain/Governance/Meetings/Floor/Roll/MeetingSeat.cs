@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A seat on the roll: its holder, the alternates named for them, the role, and who appointed it.</summary>
 public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates)

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A group hears when one of its meetings begins to sit, and when that is over.</summary>
 public sealed class NoteMeetingWhenRollOpens : IPolicy<MeetingEvent, GroupCommand>

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// Who sits where by a roll's seats, and how many are present. It is kept up seat by seat, since each check-in and each ballot of an

@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Who has an interest in an item names it, and takes no part.</summary>
 internal static class RecusalRules

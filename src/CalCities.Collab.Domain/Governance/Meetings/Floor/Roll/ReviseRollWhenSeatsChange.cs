@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A seat that is vacated or filled while a meeting sits comes into that meeting's own record: no ballot asks the group.</summary>
 public sealed class ReviseRollWhenSeatsChange : IPolicy<GroupEvent, MeetingCommand>

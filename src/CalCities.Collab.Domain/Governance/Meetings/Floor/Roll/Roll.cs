@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// Who has a seat, who is there, who presides and who is recused. Presence is what the roll says, never what a connection says.

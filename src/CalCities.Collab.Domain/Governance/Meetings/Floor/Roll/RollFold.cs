@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Record;
+
+namespace CalCities.Collab.Meetings.Floor;
 
 internal static class RollFold
 {

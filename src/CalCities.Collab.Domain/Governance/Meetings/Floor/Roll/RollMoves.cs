@@ -1,6 +1,7 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Record;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Someone who sits or sat in a seat of a meeting: its holder, or an alternate.</summary>
 /// <param name="By">Who appointed the seat. In the General Assembly that is the city whose vote it has.</param>

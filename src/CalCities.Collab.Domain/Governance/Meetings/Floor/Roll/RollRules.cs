@@ -1,6 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The roll is opened with the group's seats, and follows them while the meeting sits.</summary>
 internal static class RollRules

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Who has the floor, who waits for it, and who has had it.</summary>
 public sealed record Speakers

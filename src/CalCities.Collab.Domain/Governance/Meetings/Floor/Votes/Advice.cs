@@ -1,7 +1,8 @@
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A motion on a bill, in the words that were voted on.</summary>
 public sealed record AdoptedMotion(int Vote, BillId Bill, string Text)

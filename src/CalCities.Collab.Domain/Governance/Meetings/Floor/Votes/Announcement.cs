@@ -1,7 +1,9 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A closed vote for someone who wasn't there: "Housing recommended “Oppose” on AB 306, Building standards".</summary>
 public static class Announcement

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>One vote, on these words of the motion, with the ballots by seat.</summary>
 public sealed record BallotBox(

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A body that decides takes a position on a ballot measure by a majority of its own.</summary>
 public static class BallotMeasureRule

@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>One ballot a seat, changed until the chair closes; or the hands, as the clerk counted them.</summary>
 internal static class BallotRules

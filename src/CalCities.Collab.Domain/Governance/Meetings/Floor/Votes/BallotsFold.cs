@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 using BallotsByVote = ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, Ballot>>;
 

@@ -1,7 +1,8 @@
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Words that a body adopted on a bill. At: when their vote was taken.</summary>
 public sealed record BillDecision(int Item, BillId Bill, MotionWords Words, DateTimeOffset At)

@@ -1,6 +1,7 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Record;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>The view of someone who may not see how a vote stands: their own seat's ballot is left, and nobody's silence.</summary>
 internal static class HiddenTally

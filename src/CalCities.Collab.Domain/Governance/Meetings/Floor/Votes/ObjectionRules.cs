@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Unanimous consent: the window for objections keeps the chair from closing, and waits for who asks.</summary>
 internal static class ObjectionRules

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// Codes by which a voter finds their ballot again: eight letters and digits ("7F3A-91C2") derived from the meeting and the command that

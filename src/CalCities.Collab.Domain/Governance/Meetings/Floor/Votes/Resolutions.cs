@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A body's decision on a measure, in the words that were voted on.</summary>
 public sealed record Resolution(int Item, BillId Bill, string BillNumber, MotionWords Words, ResolutionStatus Standing)

@@ -1,6 +1,6 @@
 using CalCities.Collab.Positions;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a body decides on a measure becomes its word on the measure's position: a committee's recommendation, the Board's decision, or that nothing is recommended. What was decided on paper counts from then, however late it is entered.</summary>
 public sealed class ResolveWhenVoted : IPolicy<MeetingEvent, PositionCommand>

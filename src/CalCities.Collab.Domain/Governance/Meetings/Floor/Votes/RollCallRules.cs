@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Everyone present is accounted for in a roll call: by a ballot, or a word why not. Its clock only reminds.</summary>
 internal static class RollCallRules

@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Counts a vote: a pure function of the roll, the ballots and the rule.</summary>
 public static class Teller

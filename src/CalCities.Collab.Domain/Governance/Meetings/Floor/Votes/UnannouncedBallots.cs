@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// Which events of a meeting were entered under a hidden tally, in a vote that has not closed. A vote that is voided never closes, so its

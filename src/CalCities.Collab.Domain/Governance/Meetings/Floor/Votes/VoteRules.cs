@@ -1,7 +1,9 @@
 using System.Diagnostics;
+using CalCities.Collab.Meetings.Preparing;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// A vote is opened or closed. Closing freezes the ballots, and states the result and why. One that was taken on paper while the

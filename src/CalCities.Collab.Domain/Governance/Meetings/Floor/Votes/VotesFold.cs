@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 internal static class VotesFold
 {

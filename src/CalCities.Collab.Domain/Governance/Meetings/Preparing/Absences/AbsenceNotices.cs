@@ -3,7 +3,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Tells the chair of a member's regrets, and the member that they are excused.</summary>
 public sealed class AbsenceNotices : INoticeRules<MeetingEvent, MeetingView>

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Who may excuse an absence, and who may send regrets. Pages offer their buttons by the same rules.</summary>
 public sealed class AbsenceRights : IRights

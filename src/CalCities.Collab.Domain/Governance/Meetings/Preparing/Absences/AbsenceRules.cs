@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Absences are excused, and members send regrets. Neither touches the roll, so the quorum stays as it is.</summary>
 internal static class AbsenceRules

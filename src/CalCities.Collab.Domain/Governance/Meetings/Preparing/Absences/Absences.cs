@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// The seat holders who were excused from a meeting, and those who sent regrets. It belongs to the plan, so it is there before the roll

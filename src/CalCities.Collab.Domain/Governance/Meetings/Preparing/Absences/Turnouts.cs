@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>How a meeting counts for the holder of a seat. The attendance index stores it by number.</summary>
 public enum Turnout

@@ -1,6 +1,6 @@
 using CalCities.Collab.Dockets;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>What the docket places, the meeting's agenda takes up.</summary>
 public sealed class AddItemWhenPlaced : IPolicy<DocketEvent, MeetingCommand>

@@ -3,7 +3,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Where a meeting is: address and room, video link, telephone number; any may be empty.</summary>
 public sealed record Place(string Address, string Room, string Video, string Telephone, bool HasCaptions);

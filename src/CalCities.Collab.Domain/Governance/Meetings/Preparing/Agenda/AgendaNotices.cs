@@ -1,10 +1,11 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Ties a meeting to its bills and discussions: members are asked for stances, and hear of amendments until it is over.</summary>
 public sealed class AgendaNotices : INoticeRules<MeetingEvent, MeetingView>

@@ -1,10 +1,12 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>The agenda is written and posted; during the meeting, those items change that have not been taken up.</summary>
 internal static class AgendaRules

@@ -1,7 +1,7 @@
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// A consent item says what adopting it does. Nobody can write one that doesn't. One that has lost its recommendation, or that an

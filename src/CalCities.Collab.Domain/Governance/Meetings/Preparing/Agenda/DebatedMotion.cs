@@ -2,7 +2,7 @@ using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// One version of a proposed motion that a chair sent from a thread, under the title she gave it. Its brief stays in the thread.

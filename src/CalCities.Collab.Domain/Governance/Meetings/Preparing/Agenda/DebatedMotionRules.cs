@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// A proposed motion joins the agenda's item on its bill and takes that off the consent calendar. Without such an item it gets its own.

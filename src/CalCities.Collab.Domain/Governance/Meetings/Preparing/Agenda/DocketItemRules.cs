@@ -1,8 +1,10 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// What the body's docket placed on the agenda: it comes once, reads as what it rests on does, and goes back when the meeting ends

@@ -1,7 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>How items name measures that staff entered. A posted item keeps the number that the public was given.</summary>
 internal static class MeasureItemRules

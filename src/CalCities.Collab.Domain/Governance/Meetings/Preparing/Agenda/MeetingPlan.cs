@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// What a scheduled meeting keeps: its agenda in order, and which items have been published. Revision counts postings; IsChanged: since

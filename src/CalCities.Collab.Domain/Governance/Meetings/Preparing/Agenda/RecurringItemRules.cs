@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Adds several items at once around the business that an agenda has already, and none of them twice.</summary>
 internal static class RecurringItemRules

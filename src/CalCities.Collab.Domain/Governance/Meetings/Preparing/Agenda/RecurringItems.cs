@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Items for an agenda, and a sentence for each thing that a clerk might expect among them and won't find.</summary>
 public sealed record ProposedItems(MeetingCommand.AddItems Command, ImmutableArray<string> LeftOut);

@@ -3,7 +3,7 @@ using CalCities.Collab.Conferences;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>A resolution for the annual conference, as an agenda item lays it before a body.</summary>
 /// <param name="Text">As submitted, one clause on each line. Its line numbers hold through every amendment.</param>

@@ -1,7 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Agendas take a measure's new number. A proposal that is tied to a bill stays the matter before the body.</summary>
 public sealed class ReviseAgendasWhenRenumbered : IPolicy<BillEvent, MeetingCommand>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Finds the first meeting's date in its title, and writes another date the same way.</summary>
 internal sealed partial class SeriesTitle(string title, DateOnly first)

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>An agenda gives one staff recommendation on a bill, however many of its items are on that bill.</summary>
 public static class StaffRecommendations

@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>An item put off to a given later meeting leaves the one agenda, and comes to the other exactly once.</summary>
 internal static class TablingRules

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>An item that is tabled or postponed to a later meeting comes onto its agenda, and leaves it if that vote is voided.</summary>
 public sealed class TakeOverWhenTabled : IPolicy<MeetingEvent, MeetingCommand>

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Why an item's discussion can't be chosen, or bills can't be put on an agenda.</summary>
 public static class DiscussionRefusals

@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Who says which discussion is an item's.</summary>
 public sealed class DiscussionRights : IRights

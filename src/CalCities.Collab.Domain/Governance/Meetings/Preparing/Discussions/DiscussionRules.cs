@@ -1,6 +1,6 @@
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>The hub records an item's first discussion. Only a chair or staff replace it.</summary>
 internal static class DiscussionRules

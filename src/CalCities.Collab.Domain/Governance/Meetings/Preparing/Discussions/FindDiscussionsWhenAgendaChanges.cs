@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// An item without a discussion gets one when it is added or changed, when the agenda is posted and when the roll opens. Nothing that

@@ -1,7 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>An item with the discussion that is recorded for it.</summary>
 public sealed record DiscussedItem(AgendaItem Item, ThreadId Thread);

@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Meetings;

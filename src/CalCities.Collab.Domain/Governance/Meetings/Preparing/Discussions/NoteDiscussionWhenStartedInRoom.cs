@@ -1,6 +1,6 @@
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>The discussion that a first post in the room starts becomes its item's.</summary>
 public sealed class NoteDiscussionWhenStartedInRoom : IPolicy<ThreadEvent, MeetingCommand>

@@ -1,6 +1,6 @@
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>"Put on the agenda" is one command that records what it did, so its Undo takes back that and nothing else.</summary>
 internal static class PutOnAgendaRules

@@ -1,6 +1,6 @@
 using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>What one press of "Put on the agenda" did, with its items as they read then.</summary>
 public sealed record PutPress(

@@ -4,7 +4,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Invites a body's seats to its meetings, and reminds them.</summary>
 public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>

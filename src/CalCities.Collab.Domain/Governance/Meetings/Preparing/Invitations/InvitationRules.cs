@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Members say whether they are coming, and are reminded. None of it touches the roll.</summary>
 public static class InvitationRules

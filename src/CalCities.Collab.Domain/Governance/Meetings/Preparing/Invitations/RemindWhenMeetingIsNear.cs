@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Members are reminded two days ahead, when a regular meeting's agenda has been posted for a day.</summary>
 public sealed class RemindWhenMeetingIsNear : IDeadline<MeetingEvent, MeetingCommand>

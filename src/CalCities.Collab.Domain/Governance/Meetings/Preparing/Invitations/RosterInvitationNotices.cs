@@ -3,7 +3,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Notices;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// Invitations follow the roster. This goes by the member's events and not the group's, since an email is checked against the member's

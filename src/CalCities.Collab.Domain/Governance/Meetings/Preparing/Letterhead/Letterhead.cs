@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>The league's name, and the notices that every agenda prints. An empty notice is left out.</summary>
 public sealed record Letterhead(string League, string OpenMeetings, string Comment, string Accommodations)

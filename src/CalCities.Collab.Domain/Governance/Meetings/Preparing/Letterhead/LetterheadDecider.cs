@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 public sealed class LetterheadDecider : IDecider<Letterhead, LetterheadCommand, LetterheadEvent>
 {

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Only a change to an item's public files calls for another posting.</summary>
 internal static class FileFold

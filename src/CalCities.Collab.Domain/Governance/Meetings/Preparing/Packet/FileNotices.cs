@@ -1,7 +1,7 @@
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Notices;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Tells a body of files that come after its agenda was posted, once a day at most.</summary>
 public sealed class FileNotices : INoticeRules<MeetingEvent, MeetingView>

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Why an item's files can't be changed as asked.</summary>
 public static class FileRefusals

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>Those who write an agenda also look after its files.</summary>
 public sealed class FileRights : IRights

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// Files are attached and changed until the meeting ends, also on an item that is up. A mistake can be withdrawn or removed at any time.

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Preparing;
 
 /// <summary>
 /// A file on an agenda item, by the SHA-256 of its content; Length is in bytes. The hash gives no access: it is looked up only among the

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What the first so many steps of a <see cref="Journal"/> fold to.</summary>
 internal sealed record Checkpoint<T>(int Steps, T State);

@@ -1,7 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What can be corrected about each kind of step. The rules refuse by this, and the page offers by it.</summary>
 public static class CorrectableSteps

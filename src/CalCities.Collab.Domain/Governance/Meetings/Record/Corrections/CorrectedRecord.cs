@@ -1,8 +1,9 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>All events of a correction or an undo: the new steps, the votes as they stand then, and what follows elsewhere.</summary>
 internal static class CorrectedRecord

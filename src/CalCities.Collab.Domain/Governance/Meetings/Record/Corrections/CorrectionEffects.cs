@@ -1,7 +1,9 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What other streams must hear, so that they stand as if the meeting had been recorded truly from the start.</summary>
 internal static class CorrectionEffects

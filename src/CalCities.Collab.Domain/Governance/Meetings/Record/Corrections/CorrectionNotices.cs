@@ -4,7 +4,7 @@ using CalCities.Collab.Notices;
 using static CalCities.Collab.Meetings.MeetingEvent;
 using static CalCities.Collab.Notices.NoticeAction;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Asks for the second officer, and tells of a correction: a member of one to her name, and the body of one to a result.</summary>
 public sealed class CorrectionNotices : INoticeRules<MeetingEvent, MeetingView>

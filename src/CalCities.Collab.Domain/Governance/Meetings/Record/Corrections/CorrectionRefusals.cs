@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What stands against undoing a step or correcting a fact.</summary>
 public static class CorrectionRefusals

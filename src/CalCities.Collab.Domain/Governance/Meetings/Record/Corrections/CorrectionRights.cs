@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>One person undoes her last step. It takes two to correct anything older.</summary>
 public sealed class CorrectionRights : IRights

@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The meeting as it would be after a correction, and the events that would make it so.</summary>
 public sealed record CorrectionPreview(RecordCorrected Corrected, ImmutableArray<MeetingEvent> Follows, MeetingView After);

@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Finds the later votes that rest on a vote: those on the same motions or items, and those that rest on them in turn.</summary>
 internal static class DependentVotes

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// A meeting's events as they stand after all corrections. Its state is the fold of these steps. A line is a step's version, which a

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The steps as a correction wants them. <see cref="JournalReplay"/> works out what follows for the others.</summary>
 internal sealed class JournalEdit(List<Recorded<MeetingEvent>> steps)

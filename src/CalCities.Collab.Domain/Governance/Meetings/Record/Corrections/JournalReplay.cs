@@ -1,7 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// Plays edited steps from before the first change. It drops those that no longer fit, and counts each vote again on its moment's roll.

@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What is true, where the record says otherwise. A line names a step of the <see cref="Journal"/>.</summary>
 public abstract record RecordCorrection

@@ -1,8 +1,9 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.Record.MinutesNames;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 // Who was there, and when.
 internal sealed partial class RecordEditor

@@ -1,7 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.Record.MinutesNames;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 // Who was nominated, and what they answered.
 internal sealed partial class RecordEditor

@@ -1,10 +1,12 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesNames;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesNames;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Turns a correction into an edit of the journal, and says it in a sentence.</summary>
 internal sealed partial class RecordEditor(Meeting meeting, ProposedCorrection proposal, DateTimeOffset now)

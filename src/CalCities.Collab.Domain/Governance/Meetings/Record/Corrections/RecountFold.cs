@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A vote gets its true count. The business that followed its announcement stays as it went.</summary>
 internal static class RecountFold

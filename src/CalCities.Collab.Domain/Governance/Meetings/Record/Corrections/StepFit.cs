@@ -1,8 +1,10 @@
 using CalCities.Collab.Elections;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Whether a step can still have happened after earlier ones were corrected.</summary>
 internal static class StepFit

@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The seat that a step is about.</summary>
 public static class StepSeats

@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A step that the person who took it can still take back.</summary>
 /// <param name="Name">What it was, such as "the call of item 3".</param>

@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// What a body did while the hub wasn't used, as the clerk enters it from paper. It has no effect until the chair confirms it.

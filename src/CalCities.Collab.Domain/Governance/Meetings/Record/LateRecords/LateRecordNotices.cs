@@ -1,8 +1,9 @@
 using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Notices;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Asks the officers who did not enter it to confirm a record from paper, for as long as it waits.</summary>
 public sealed class LateRecordNotices : INoticeRules<MeetingEvent, MeetingView>

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What stands against entering a meeting from paper, or confirming it.</summary>
 public static class LateRecordRefusals

@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
+
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>It takes two people to add a vote after the meeting.</summary>
 public sealed class LateRecordRights : IRights

@@ -1,7 +1,9 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>After an outage or a meeting held on paper, one person enters what happened, and another confirms it.</summary>
 public static class LateRecordRules

@@ -1,7 +1,9 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Turns a record from paper into ordinary commands, as if its clerk had pressed each step in the room.</summary>
 internal sealed class PaperSteps

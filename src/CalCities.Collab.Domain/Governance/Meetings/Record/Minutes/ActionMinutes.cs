@@ -1,6 +1,6 @@
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// A meeting's action minutes. A draft is written from the view at each read, with the clerk's changes. Final minutes are stored.

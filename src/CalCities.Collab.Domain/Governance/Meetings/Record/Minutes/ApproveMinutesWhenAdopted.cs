@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// When a meeting has adopted an earlier one's minutes, they are approved in that one's own record; when the vote is voided or taken up

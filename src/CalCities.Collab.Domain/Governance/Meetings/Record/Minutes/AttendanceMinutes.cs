@@ -1,7 +1,9 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
 /// <param name="officers">The roll that says who held which office; null for the last one.</param>

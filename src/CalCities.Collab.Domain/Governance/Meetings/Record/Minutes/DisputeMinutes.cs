@@ -1,7 +1,7 @@
-using static CalCities.Collab.Meetings.MinutesNames;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesNames;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Members' disputes in the minutes: at the top while they wait, and at the end if they were declined.</summary>
 public static class DisputeMinutes

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A heading or paragraph of the action minutes, as it reads now.</summary>
 public sealed record MinutesBlock(ParagraphKey Key, MinutesBlockKind Kind, ImmutableArray<MinutesRun> Runs)

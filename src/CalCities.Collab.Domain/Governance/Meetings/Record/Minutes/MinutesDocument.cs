@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The text of a meeting's action minutes. Head and Signatures have one line in each element.</summary>
 public sealed record MinutesDocument(

@@ -1,10 +1,12 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesNames;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesNames;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Writes the hub's part of the action minutes once, in the order of events, with a section for each item.</summary>
 /// <remarks>What is virtual here, <see cref="OldMinutesDraft"/> words as earlier releases did.</remarks>

@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Floor;
+
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// How the action minutes name people: in full, and in a vote by their name alone, or by their city where cities vote or no name is known.

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Notes that chair or clerk type during the meeting. They add paragraphs to the minutes, and change no recorded fact.</summary>
 public static class MinutesNotes

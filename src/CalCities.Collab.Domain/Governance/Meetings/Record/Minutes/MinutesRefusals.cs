@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What can stand against the clerk's changes to the minutes.</summary>
 public static class MinutesRefusals

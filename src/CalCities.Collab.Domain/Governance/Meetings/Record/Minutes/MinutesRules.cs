@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The clerk edits the minutes, and a later meeting of the same body approves them.</summary>
 internal static class MinutesRules

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A meeting's minutes as deciding needs them.</summary>
 /// <param name="Lines">The versions of the events that the clerk may write paragraphs about.</param>

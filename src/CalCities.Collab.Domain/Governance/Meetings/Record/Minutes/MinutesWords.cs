@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
+
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The small phrases that all parts of the action minutes share.</summary>
 internal static class MinutesWords

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Writes one event into the record, in words. View: with the event; before: the session without it.</summary>
 internal class MinutesWriter(MeetingView view, Session? before, Recorded<MeetingEvent> recorded)

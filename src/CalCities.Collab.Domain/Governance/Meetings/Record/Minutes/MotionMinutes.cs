@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Motions as the action minutes state them: who moved and seconded what.</summary>
 internal sealed class MotionMinutes(MeetingView view)

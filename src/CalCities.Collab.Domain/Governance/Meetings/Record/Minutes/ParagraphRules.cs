@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The clerk adds, edits and removes paragraphs of the minutes until they are final. Facts are corrected instead.</summary>
 internal static class ParagraphRules

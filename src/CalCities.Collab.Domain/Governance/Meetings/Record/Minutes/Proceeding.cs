@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// An event with what the action minutes need to know of its moment. It holds no ballot: results are read from the session, which

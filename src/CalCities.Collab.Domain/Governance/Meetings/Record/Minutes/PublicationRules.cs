@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Minutes are published one meeting at a time, so that no setting can open a body's whole past by mistake.</summary>
 internal static class PublicationRules

@@ -1,7 +1,7 @@
 using static CalCities.Collab.Meetings.MeetingEvent;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>When a meeting in session lost its quorum or gained it. Who leaves during a recess counts when the meeting resumes.</summary>
 internal static class QuorumMinutes

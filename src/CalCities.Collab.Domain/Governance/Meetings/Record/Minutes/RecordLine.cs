@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// A line of the record in words, at the time of its event, as it was first written. Vote: the vote that it belongs to; IsTally: it tells

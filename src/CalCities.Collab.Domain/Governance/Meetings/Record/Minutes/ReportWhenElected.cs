@@ -1,6 +1,6 @@
 using CalCities.Collab.Elections;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The steps and the result of an election that is held in a meeting go into its minutes.</summary>
 public sealed class ReportWhenElected : IPolicy<ElectionEvent, MeetingCommand>

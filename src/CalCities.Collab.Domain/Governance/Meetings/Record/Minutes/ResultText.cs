@@ -1,7 +1,9 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>How the log and the result cards word a vote. <see cref="MinutesForms.Wording"/> gives a meeting's.</summary>
 public class ResultText

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Minutes that have become final are stored, and so are those that an earlier release approved.</summary>
 public sealed class StoreMinutesWhenFinal : IPolicy<MeetingEvent, MeetingCommand>

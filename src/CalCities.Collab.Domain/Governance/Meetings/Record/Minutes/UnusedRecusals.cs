@@ -1,6 +1,6 @@
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// Recusals that the chair or clerk entered, and that were taken back before any vote was opened. The wrong name was probably chosen,

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Voting;
-using static CalCities.Collab.Meetings.MinutesWords;
+using static CalCities.Collab.Meetings.Record.MinutesWords;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Results as the action minutes state them: "Carried 27–8–2 by roll call", then the names in running text.</summary>
 internal sealed class VoteMinutes(MeetingView view, MinutesNames names, bool listsAbsentCitiesOnce)

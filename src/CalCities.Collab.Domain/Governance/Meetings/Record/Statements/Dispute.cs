@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Meetings.Floor;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What a proposed correction holds when a member proposed it from their statement.</summary>
 /// <param name="Entry">The key of the entry.</param>

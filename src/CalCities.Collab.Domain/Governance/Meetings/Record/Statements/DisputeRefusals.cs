@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What stands against disputing an entry, or answering that.</summary>
 public static class DisputeRefusals

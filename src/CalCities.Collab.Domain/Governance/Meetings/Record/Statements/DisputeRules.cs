@@ -1,7 +1,8 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A member proposes a correction of what was recorded in their name, and someone who had no part in that answers.</summary>
 internal static class DisputeRules

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Results count before the adjournment, so a chair must not be able to hold the statements back by never adjourning.</summary>
 public sealed class SendStatementsWhenLeftOpen : IDeadline<MeetingEvent, MeetingCommand>

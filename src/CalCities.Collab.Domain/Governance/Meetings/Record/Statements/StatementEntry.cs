@@ -1,6 +1,7 @@
+using CalCities.Collab.Meetings.Floor;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Something that another person recorded for a member, or that an alternate did in the member's seat.</summary>
 /// <param name="Key">Names it among this member's entries.</param>

@@ -2,7 +2,7 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Notices;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>After a meeting, tells each member what others recorded in their name, and again if that changes.</summary>
 public sealed class StatementNotices : INoticeRules<MeetingEvent, MeetingView>

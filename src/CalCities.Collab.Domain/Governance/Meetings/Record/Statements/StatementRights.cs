@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A member disputes only what is in their own name, even after their seat has ended.</summary>
 public sealed class StatementRights : IRights

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A ballot that was corrected after the close. Member and Name: whose it is, as they sat in the seat then.</summary>
 public sealed record BallotCorrection(

@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
+
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>What a corrected ballot does to its vote, and how the business of a vote that is voided late comes back.</summary>
 internal static class CorrectionFold

@@ -1,4 +1,6 @@
-namespace CalCities.Collab.Meetings;
+using CalCities.Collab.Meetings.Preparing;
+
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Corrections in the words of the record. View: with the event.</summary>
 public static class CorrectionText

@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A voice vote records what the chair declared and that a quorum was there. Until then it can become a roll call.</summary>
 internal static class VoiceVoteRules

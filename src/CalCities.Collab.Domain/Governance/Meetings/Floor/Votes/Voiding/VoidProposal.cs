@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>A request to void a vote, which waits for someone other than this member.</summary>
 public sealed record VoidProposal(int Vote, string Reason, MemberId? Member, Byline By)

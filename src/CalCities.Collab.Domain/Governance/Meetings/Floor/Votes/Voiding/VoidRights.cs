@@ -1,6 +1,6 @@
 using CalCities.Collab.Groups;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>Who can be the second person that voiding a vote needs. Nobody enters that for someone else.</summary>
 public sealed class VoidRights : IRights

@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>
 /// Sets a vote aside. Where a body hides its tally, nobody who has seen the count does that alone, or she could stop each vote that she

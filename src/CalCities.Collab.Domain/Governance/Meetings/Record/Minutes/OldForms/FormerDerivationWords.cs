@@ -1,6 +1,6 @@
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>A derivation as the first two forms of minutes word it. Bodies have approved these sentences, so they never change.</summary>
 internal static class FormerDerivationWords

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>
 /// How a meeting's record is worded: the form that its roll was opened with. Earlier releases stored no text of their minutes, so this

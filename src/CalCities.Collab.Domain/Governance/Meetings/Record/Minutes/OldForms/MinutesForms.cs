@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Chooses a meeting's writers by its form. Only a meeting of an earlier release gets the old ones.</summary>
 public static class MinutesForms

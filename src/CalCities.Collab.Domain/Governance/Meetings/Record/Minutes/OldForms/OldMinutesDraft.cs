@@ -1,6 +1,8 @@
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Action minutes as earlier releases worded them.</summary>
 internal sealed class OldMinutesDraft(MeetingView view, MinutesNames names, MinutesForm form) : MinutesDraft(view, names)

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>The log's lines as earlier releases worded them.</summary>
 internal sealed class OldMinutesWriter(MeetingView view, Session? before, Recorded<MeetingEvent> recorded, MinutesForm form)

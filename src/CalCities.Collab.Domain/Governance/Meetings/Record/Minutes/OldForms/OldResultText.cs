@@ -1,7 +1,9 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Meetings;
+namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>Votes as earlier releases worded them.</summary>
 internal sealed class OldResultText(MinutesForm form) : ResultText

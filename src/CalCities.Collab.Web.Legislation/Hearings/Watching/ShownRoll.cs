@@ -1,0 +1,74 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Hearings.ResultNews;
+using CalCities.Collab.Legislators;
+
+namespace CalCities.Collab.Hearings.Watching;
+
+/// <param name="Ballot">Null where the votes aren't known by name.</param>
+public sealed record MemberTile(LegislatorId? Legislator, string Name, Ballot? Ballot, string Words);
+
+/// <summary>A roll as watchers see it.</summary>
+public static class ShownRoll
+{
+    /// <summary>The votes by name on a bill, open or final; empty where they aren't known.</summary>
+    public static ImmutableArray<MemberVote> VotesOn(BillHeard bill, HearingId hearing, HearingBackground background)
+    {
+        if (OpenRoll.Of(bill) is { Votes.IsEmpty: false } open)
+            return background.Members?.Roll(open.Votes) ?? open.Votes;
+        var votes = HearingWords.ResultOf(bill)?.Votes ?? [];
+        return [.. votes.Select(vote => vote with { Legislator = background.Legislature.WhoCast(vote, hearing, bill.Bill) })];
+    }
+
+    /// <summary>The committee's members, with their votes on this bill where those are known.</summary>
+    public static IEnumerable<MemberTile> Tiles(BillHeard? bill, HearingId hearing, HearingBackground background)
+    {
+        var members = background.Members?.All ?? [];
+        if (bill is null || hearing.IsFloor || VotesOn(bill, hearing, background) is not { IsEmpty: false } votes)
+            return members.Select(one => new MemberTile(one.Legislator, one.Name, null, LegislatorWords.Role(one.Role)));
+        var silent = OpenRoll.Of(bill) is null ? "Didn’t vote" : "Not yet";
+        return from vote in votes
+               select new MemberTile(vote.Legislator, vote.Name, vote.Ballot, vote.Ballot == Ballot.NotVoting ? silent : $"{vote.Ballot}");
+    }
+
+    /// <summary>Without the committee's members, it has no votes needed and nobody awaited.</summary>
+    public static Score ScoreOf(OpenRoll roll, HearingMembers? members, bool? asksForAye) => new(roll.Ayes, roll.Noes)
+    {
+        Awaited = members is null ? null : NotVoted(roll, members),
+        Needed = members?.Needed,
+        IsOfLegislators = true,
+        WantsNo = asksForAye == false,
+    };
+
+    /// <summary>Null until the bill has a result with a count. The result's words say how many ayes it needed.</summary>
+    public static Score? FinalScoreOf(BillInFile bill) => HearingWords.ResultOf(bill.Heard) is { Ayes: { } ayes, Noes: { } noes }
+        ? new(ayes, noes) { IsOfLegislators = true, WantsNo = bill.Position?.AsksForAye() == false }
+        : null;
+
+    /// <summary>"One more aye passes it."; empty where the committee's size isn't known.</summary>
+    public static string Prospect(OpenRoll roll, HearingMembers? members)
+    {
+        if (members is null)
+            return "";
+        var missing = members.Needed - roll.Ayes;
+        if (missing > NotVoted(roll, members))
+            return FormattableString.Invariant($"It can’t get the {members.Needed} ayes that it needs unless a vote changes.");
+        return missing switch
+        {
+            <= 0 => "It has enough ayes to pass.",
+            1 => "One more aye passes it.",
+            _ => FormattableString.Invariant($"{missing} more ayes pass it."),
+        };
+    }
+
+    /// <summary>"On call. 3 members haven’t voted."</summary>
+    public static string Explain(OpenRoll roll, HearingMembers? members)
+    {
+        var state = roll.IsOnCall ? "On call." : "The roll is open.";
+        return members is not null && NotVoted(roll, members) is > 0 and var left
+            ? $"{state} {Plural.Of(left, "member hasn’t", "members haven’t")} voted."
+            : state;
+    }
+
+    private static int NotVoted(OpenRoll roll, HearingMembers members) => Math.Max(0, members.All.Length - roll.Ayes - roll.Noes);
+}

@@ -1,0 +1,63 @@
+namespace CalCities.Collab.Meetings.Floor.RollTaking;
+
+/// <summary>Where a seat stands in a roll call. roll-call.js reads these names from the rows.</summary>
+internal enum CallState
+{
+    FirstCall,
+    SecondCall,
+
+    /// <summary>It has a ballot that the clerk may replace, or may have one: a hidden tally doesn't tell.</summary>
+    Entered,
+
+    /// <summary>It needs no entry: the member voted on a device, is marked as silent, or votes only in a tie.</summary>
+    Settled,
+
+    /// <summary>Absent or recused.</summary>
+    Out,
+}
+
+/// <summary>A row of the clerk's grid. Equal rows are not drawn again.</summary>
+internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choice? Choice, string Note)
+{
+    /// <summary>The last entry for this row that the hub has answered.</summary>
+    public string? Answered { get; init; }
+
+    public bool IsRefused { get; init; }
+
+    /// <summary>Its vote and its note, as the row says them.</summary>
+    public string Status => Choice is { } cast ? $"{MeetingWords.Of(cast)}{(Note.Length > 0 ? ", " : "")}{Note}" : Note;
+
+    /// <summary>The part of its status that the eye needs.</summary>
+    public string Mark => Choice is { } cast && !IsRefused ? MarkOf(cast) : Status;
+
+    public static string MarkOf(Choice choice) => $"{MeetingWords.SignOf(choice)} {MeetingWords.Of(choice)}";
+
+    /// <summary>Entered: what this page entered for the seat, which is all it knows of a ballot while the tally is hidden.</summary>
+    public static CallRow Of(Room room, MeetingSeat seat, bool isAwaited, Choice? entered)
+    {
+        var (session, vote, holder) = (room.Session!, room.Session!.Vote!, seat.Holder);
+        var row = new CallRow(holder, room.NameOf(seat), CallState.Settled, Choice: null, Note: "");
+        var ballot = room.View.BallotOf(vote.Vote, holder);
+        if (session.IsOut(seat))
+            return row with { State = CallState.Out, Note = "recused" };
+        if (!seat.IsPresent)
+            return row with { State = CallState.Out, Choice = ballot?.Choice, Note = SharedRoll.Where(seat, room) };
+        if (isAwaited && vote.Unanswered.Contains(holder))
+            return row with { State = CallState.SecondCall, Note = "second call" };
+        if (isAwaited)
+            return row with { State = CallState.FirstCall, Note = seat.IsRemote && !room.IsConnected(seat) ? "offline" : "" };
+        if (ballot is { IsEntered: true })
+            return row with { State = CallState.Entered, Choice = ballot.Choice };
+        if (ballot is not null)
+            return row with { Choice = ballot.Choice, Note = seat.Occupant == room.Me ? "your vote" : "phone" };
+        if (vote.Silent.TryGetValue(holder.Value, out var silence))
+            return row with { Note = silence == Silence.NotVoting ? "not voting" : "unreachable" };
+        if (room.View.IsTallyHidden && entered is not null)
+            return row with { State = CallState.Entered, Choice = entered, Note = "your entry" };
+        if (Teller.OnlyBreaksTies(session, vote, seat))
+            return row with { Note = "only in a tie" };
+        return room.View.IsTallyHidden
+            ? row with { State = CallState.Entered, Note = "accounted for" }
+            : row with { Note = "seat has voted" };
+    }
+}

@@ -1,0 +1,81 @@
+using System.Collections.Frozen;
+using CalCities.Collab.Elections;
+using CalCities.Collab.Live;
+using CalCities.Collab.Live.Presses;
+using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Actions;
+using CalCities.Collab.Meetings.Floor.Chairing;
+using CalCities.Collab.Meetings.Floor.RollTaking;
+using CalCities.Collab.Meetings.Preparing.Agenda;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>All that a meeting's page shows beside the meeting's own view. Null: it has not been read, or is not for this viewer.</summary>
+/// <param name="IsHere">False while the browser is off the line, so that all is drawn anew when it is back.</param>
+internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsHere)
+{
+    public SeatNames? Roster { get; init; }
+
+    public MeetingList? Meetings { get; init; }
+
+    public ElectionList? Elections { get; init; }
+
+    /// <summary>The same list for as long as none of them changes.</summary>
+    public ImmutableList<MeetingView> EarlierMinutes { get; init; } = [];
+
+    public PrivateNotes? Notes { get; init; }
+
+    /// <summary>What those held at the time, since they change in place.</summary>
+    public ImmutableDictionary<int, string>? NotesByItem { get; init; }
+}
+
+/// <summary>What one person sees of one meeting. <see cref="MeetingPage"/> passes it each new view, and draws it.</summary>
+/// <param name="changed">Draws the page after a press.</param>
+internal sealed class MeetingModel(
+    MeetingId meeting, Func<CommandId, MeetingCommand, Task<Outcome>> execute, Func<Press, Task<Outcome>> receive, Action changed)
+{
+    private MeetingSources? sources;
+
+    public MeetingId Meeting => meeting;
+
+    /// <summary>Null until the meeting is known.</summary>
+    public Room? Room { get; private set; }
+
+    /// <summary>The room as of its last change that was not a ballot or a connection. Most parts are drawn only for a new one.</summary>
+    public Room? RoomIgnoringBallots { get; private set; }
+
+    public Spoken? Spoken { get; private set; }
+
+    public ActionRunner Actions { get; } = new(changed);
+
+    public NotesDraft Notes { get; } = new();
+
+    /// <summary>False if nothing that the page shows has changed, as when only guests came or went.</summary>
+    public bool Show(MeetingView view, MeetingSources now, ImmutableArray<PresenceSignal> presence, DateTimeOffset time)
+    {
+        var connected = view.Session is { } session ? SharedRoll.Connected(session.Roll, presence) : FrozenSet<string>.Empty;
+        var hasOnlyNewBallots = Room is not null && now == sources
+            && (view.LastNonTallyVersion, view.Hidden.Length) == (Room.View.LastNonTallyVersion, Room.View.Hidden.Length);
+        if (hasOnlyNewBallots && ReferenceEquals(view, Room!.View) && ReferenceEquals(connected, Room.Connected))
+            return false;
+
+        sources = now;
+        Room = new(view, now.Viewer.Member, now.Viewer.Profile, time, now.Roster?.ByMember ?? SeatNames.None, connected, execute)
+        {
+            Divisions = now.Roster?.Divisions ?? SeatNames.None,
+            Order = now.Roster?.Order ?? FrozenDictionary<string, int>.Empty,
+            Officers = now.Roster?.Officers ?? [],
+            GroupMeetings = now.Meetings?.Rows ?? [],
+            OpenElections = [.. (now.Elections?.Rows ?? []).Where(row => row.Meeting == meeting.Value).Select(row => row.Title)],
+            EarlierMinutes = now.EarlierMinutes,
+            Notes = now.Notes,
+            Actions = Actions,
+            Receive = receive,
+        };
+        RoomIgnoringBallots = hasOnlyNewBallots ? RoomIgnoringBallots : Room;
+        Spoken = Spoken.After(Spoken, Room);
+        Actions.Follow(Room);
+        Notes.Follow(Room);
+        return true;
+    }
+}
