@@ -31,10 +31,8 @@ public sealed record PaperPicture(ReadOnlyMemory<byte> Jpeg, int Width, int Heig
 }
 
 /// <summary>What a paper is made of, in its order.</summary>
-public abstract record PaperPart
+public closed record PaperPart
 {
-    private PaperPart() { }
-
     /// <summary>Level 1 begins a chapter, 2 and 3 its parts; never the last line of a page.</summary>
     public sealed record Heading(int Level, string Text) : PaperPart;
 

@@ -75,7 +75,6 @@ public static class PaperWord
             new Run(new Text(points.SignOf(place)), new TabChar()), .. item.SelectMany(Marked),
         ])),
         PaperPart.NewPage => [new Paragraph(new Run(new Break { Type = BreakValues.Page }))],
-        _ => throw new System.Diagnostics.UnreachableException($"{part.GetType().Name} is written nowhere."),
     };
 
     private static Table Of(PaperPart.Table table, int across) => new(

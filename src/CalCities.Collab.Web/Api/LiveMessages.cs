@@ -62,6 +62,5 @@ public sealed record ExecuteAnswer(
         Kernel.Outcome.Recorded r => new(Recorded, Version: isNumbered ? r.Version : null),
         Kernel.Outcome.Refused r => new(Refused, Code: r.Refusal.Code, Sentence: r.Refusal.Sentence),
         Kernel.Outcome.Unknown => new(Unknown),
-        _ => throw new System.Diagnostics.UnreachableException($"No answer for {outcome.GetType().Name}."),
     };
 }

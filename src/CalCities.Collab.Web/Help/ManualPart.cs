@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Help;
 
 /// <summary>A piece of a page of the manual. What an article can't have (anchors, these pictures, tables) is drawn by the page.</summary>
-internal abstract record ManualPart
+internal closed record ManualPart
 {
-    private ManualPart() { }
-
     public sealed record Heading(int Level, string Text, string Anchor) : ManualPart;
 
     public sealed record Picture(string Address, string Description) : ManualPart;

@@ -8,10 +8,8 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Alerts;
 
 /// <summary>Everything that can be asked of the action alerts on a measure.</summary>
-public abstract record AlertCommand : ICommand
+public closed record AlertCommand : ICommand
 {
-    private AlertCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
     {
         Call c => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream, .. StreamOf(c.Hearing)],

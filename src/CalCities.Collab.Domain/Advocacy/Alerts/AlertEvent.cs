@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
@@ -9,10 +8,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Alerts;
 
 /// <summary>Everything that can have happened to the action alerts on a measure. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record AlertEvent
+public closed record AlertEvent
 {
-    private AlertEvent() { }
-
     /// <summary>Which of the measure's alerts it happened to.</summary>
     public int AlertNumber() => this switch
     {
@@ -26,7 +23,6 @@ public abstract record AlertEvent
         AnswerTakenBack e => e.Alert,
         Ended e => e.Alert,
         Reopened e => e.Alert,
-        _ => throw new UnreachableException($"No alert of {GetType().Name}."),
     };
 
     /// <summary>Whether its actor says what they did, or takes that back.</summary>

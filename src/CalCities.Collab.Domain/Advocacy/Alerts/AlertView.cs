@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Hearings;
@@ -52,7 +51,6 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
         AlertEvent.AnswerTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value)),
         AlertEvent.Ended e => view.With(e.Alert, alert => alert with { End = e.Why, EndedAt = e.Hearing }),
         AlertEvent.Reopened e => view.With(e.Alert, alert => alert with { End = null, EndedAt = null }),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     /// <summary>What an alert asks of each city, and what ends it.</summary>

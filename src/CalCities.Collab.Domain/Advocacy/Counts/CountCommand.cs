@@ -4,10 +4,8 @@ using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
 
-public abstract record CountCommand : ICommand
+public closed record CountCommand : ICommand
 {
-    private CountCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => [new BillId(to.Key).Stream, LegislatureId.California.Stream];
 
     [Kind("counts.set-lean")]

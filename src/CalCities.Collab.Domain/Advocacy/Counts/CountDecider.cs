@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
@@ -39,7 +38,6 @@ public sealed class CountDecider : IDecider<CountView, CountCommand, CountEvent>
             CountCommand.NoteMeeting c => NoteMeeting(state, c, known, by, California.Day(context.Time)),
             CountCommand.RemoveMeeting c => state.Meeting(c.Number) is null ? Unchanged : new CountEvent.MeetingRemoved(c.Number),
             CountCommand.ChooseNext c => ChooseNext(state, c, by),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -2,10 +2,8 @@ using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
 
-public abstract record CountEvent
+public closed record CountEvent
 {
-    private CountEvent() { }
-
     [Kind("counts.lean-set.v1")]
     public sealed record LeanSet(LegislatorId Legislator, Lean Lean, Byline By) : CountEvent;
 

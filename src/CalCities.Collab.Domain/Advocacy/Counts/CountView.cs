@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
@@ -50,7 +49,6 @@ public sealed record CountView(ImmutableArray<LeanEntry> Leans) : IView<CountVie
         },
         CountEvent.MeetingRemoved e => view with { Meetings = view.Meetings.RemoveAll(meeting => meeting.Number == e.Number) },
         CountEvent.NextChosen e => view with { Choices = view.Choices.RemoveAll(choice => choice.After == e.After).Add(e) },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     private CountView With(params IEnumerable<LeanEntry> entries) => this with { Leans = Leans.AddRange(entries) };

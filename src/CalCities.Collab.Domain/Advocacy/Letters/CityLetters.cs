@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Positions;
@@ -76,7 +75,6 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
             LetterEvent.Reopened e => Change(e.Letter, letter => letter with { Stage = new LetterStage.Draft() }),
             LetterEvent.Sent e => Change(e.Letter, letter => letter with { Stage = new LetterStage.Sent((LetterStage.Finished)letter.Stage, e.On, e.By) }),
             LetterEvent.Unsent e => Change(e.Letter, letter => letter with { Stage = ((LetterStage.Sent)letter.Stage).Before }),
-            _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
         }) with
         { Id = new(recorded.Stream.Key) };
 
@@ -154,10 +152,8 @@ public sealed record Letter(
 }
 
 /// <summary>How far a letter is.</summary>
-public abstract record LetterStage
+public closed record LetterStage
 {
-    private LetterStage() { }
-
     public sealed record Draft : LetterStage;
 
     /// <summary>Cites: the measure as it was then, which the letter names.</summary>

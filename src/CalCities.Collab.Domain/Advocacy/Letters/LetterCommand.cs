@@ -6,10 +6,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Everything that can be asked of a city's letters on a measure.</summary>
-public abstract record LetterCommand : ICommand
+public closed record LetterCommand : ICommand
 {
-    private LetterCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) =>
         this is StandApart or Begin or Finish && new CityLettersId(to.Key).Bill is var bill
             ?

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
@@ -66,7 +65,6 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
                 _ => LetterRefusals.NotFinished,
             },
             LetterCommand.MarkUnsent c => state.Find(c.Letter) is { Stage: LetterStage.Sent } ? new LetterEvent.Unsent(c.Letter, by) : LetterRefusals.NotSent,
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -4,10 +4,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Everything that can have happened to a city's letters on a measure. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record LetterEvent
+public closed record LetterEvent
 {
-    private LetterEvent() { }
-
     /// <summary>Print: the latest version that the hub knew of.</summary>
     [Kind("letters.stood-apart.v1")]
     public sealed record StoodApart(string Number, MotionWords Words, Authority Authority, string Print, Byline By) : LetterEvent, ISigned;

@@ -5,10 +5,8 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Everything that can be asked of a sample letter.</summary>
-public abstract record SampleCommand : ICommand
+public closed record SampleCommand : ICommand
 {
-    private SampleCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream];
 
     /// <summary>Staff write it anew for the position in force: Markdown, whose fields stand in braces (<see cref="LetterText"/>).</summary>

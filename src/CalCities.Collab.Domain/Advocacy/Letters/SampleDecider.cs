@@ -17,7 +17,6 @@ public sealed record SampleView(MotionWords? Words, string Text, DateTimeOffset 
     public static SampleView Fold(SampleView view, Recorded<SampleEvent> recorded) => recorded.Event switch
     {
         SampleEvent.Written e => new(e.Words, e.Text, recorded.Time, e.By),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 }
 

@@ -5,10 +5,8 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab.Conversations;
 
 /// <summary>Everything that can be asked of a council's part in a conversation.</summary>
-public abstract record ConversationCommand : ICommand
+public closed record ConversationCommand : ICommand
 {
-    private ConversationCommand() { }
-
     /// <summary>
     /// Someone of this body, which has so many members, is about to say something. The dispatcher asks before every such act.
     /// </summary>

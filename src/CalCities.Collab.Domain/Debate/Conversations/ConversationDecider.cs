@@ -14,10 +14,8 @@ public sealed record ConversationFact(ImmutableSortedDictionary<string, Part> Pa
 public sealed record Part(bool Stays, ImmutableSortedSet<string> UnderWay);
 
 /// <summary>A council's part in a conversation, as deciding needs it.</summary>
-public abstract record Conversation
+public closed record Conversation
 {
-    private Conversation() { }
-
     public sealed record Silent : Conversation;
 
     public sealed record UnderWay(LocalBody Body, ConversationFact Known) : Conversation;
@@ -56,8 +54,6 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
             (_, ConversationCommand.Link c) => Link(PartOf(state, c.Member), c),
             (_, ConversationCommand.Unlink c) => Unlink(PartOf(state, c.Member), c),
             (_, ConversationCommand.TakeNote) => TakeNote(state, context.Actor),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
     public static Conversation Fold(Conversation state, Recorded<ConversationEvent> recorded) =>
@@ -72,7 +68,8 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
                 : s with { Known = s.Known with { Parts = s.Known.Parts.Remove(e.Member.Value) } },
             (Conversation.UnderWay, ConversationEvent.Linked or ConversationEvent.Unlinked) => state,
             (Conversation.UnderWay s, ConversationEvent.NoteTaken e) => s with { Known = s.Known with { Warned = s.Known.Warned.Add(e.Member.Value) } },
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
+            (Conversation.Silent, _) =>
+                throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? GetFact(Conversation state) => state is Conversation.UnderWay s ? s.Known : null;

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Conversations;
 
 /// <summary>Everything that can have happened in a council's part of a conversation. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record ConversationEvent
+public closed record ConversationEvent
 {
-    private ConversationEvent() { }
-
     [Kind("conversations.entered.v1")]
     public sealed record Entered(MemberId Member, LocalBody Body, string Subject, CommandId Act) : ConversationEvent;
 

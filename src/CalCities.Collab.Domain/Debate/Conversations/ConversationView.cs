@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Cities;
 
 namespace CalCities.Collab.Conversations;
@@ -17,7 +16,6 @@ public sealed record ConversationView(ConversationId Id, CityId? City, string Su
             ConversationEvent.Linked e => view with { Since = view.Since.SetItem(e.Member.Value, recorded.Time) },
             ConversationEvent.Unlinked e => view with { Since = view.Since.Remove(e.Member.Value) },
             ConversationEvent.Left or ConversationEvent.NoteTaken => view,
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
 }
 

@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Library;
 
 /// <summary>Everything that can be asked of a document.</summary>
-public abstract record DocumentCommand : ICommand
+public closed record DocumentCommand : ICommand
 {
-    private DocumentCommand() { }
-
     /// <summary>Text: the whole document, which <see cref="Outline"/> numbers.</summary>
     [Kind("library.add-edition")]
     public sealed record AddEdition(EditionHead Head, string Text) : DocumentCommand

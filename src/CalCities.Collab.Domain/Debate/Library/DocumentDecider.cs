@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Library;
 
 /// <summary>The rules of the library: editions follow one another, and none is ever changed, since motions cite them.</summary>
@@ -24,7 +22,6 @@ public sealed class DocumentDecider : IDecider<DocumentView, DocumentCommand, Do
             DocumentCommand.AddEdition c => Add(state, c, context),
             DocumentCommand.RecordVote c => BookRules.RecordVote(state, c),
             DocumentCommand.SettleChange c => BookRules.Settle(state, c, context),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

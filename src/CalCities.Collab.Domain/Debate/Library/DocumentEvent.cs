@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Library;
 
 /// <summary>Everything that can have happened to a document. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record DocumentEvent
+public closed record DocumentEvent
 {
-    private DocumentEvent() { }
-
     /// <summary>Chapters and paragraphs count from 1. They are recorded as divided, so no later program numbers them otherwise.</summary>
     [Kind("library.edition-added.v1")]
     public sealed record EditionAdded(EditionHead Head, ImmutableArray<EditionChapter> Chapters) : DocumentEvent;

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Library;
 
 /// <summary>A document's latest edition, without its words; null before the first.</summary>
@@ -17,7 +15,6 @@ public sealed record DocumentView(EditionHead? Latest) : IView<DocumentView, Doc
         DocumentEvent.EditionAdded { Head.Shelf: Shelf.StandingPolicies } e => new(e.Head) { Book = view.Book.After(e) },
         DocumentEvent.EditionAdded e => view with { Latest = e.Head },
         DocumentEvent.ChangeNoted e => view with { Book = view.Book.After(e.Change) },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 }
 

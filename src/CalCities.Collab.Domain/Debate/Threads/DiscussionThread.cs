@@ -22,10 +22,8 @@ public sealed record ThreadFact(GroupId Group, BillId? Bill, string Title, Reade
 }
 
 /// <summary>A thread, as deciding needs it. Bodies aren't here; rules read only their lengths.</summary>
-public abstract record DiscussionThread
+public closed record DiscussionThread
 {
-    private DiscussionThread() { }
-
     public sealed record Unopened : DiscussionThread;
 
     public sealed record Open(ThreadBook Book) : DiscussionThread;

@@ -7,10 +7,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Everything that can be asked of a thread.</summary>
-public abstract record ThreadCommand : ICommand
+public closed record ThreadCommand : ICommand
 {
-    private ThreadCommand() { }
-
     /// <summary>Set by the hub for a press in a browser, which may arrive after a later one (<see cref="ChoiceRules"/>).</summary>
     [JsonIgnore]
     public PressKnowledge? Knew { get; init; }

@@ -129,7 +129,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadCommand.MergeConditions c) => ConditionRules.Merge(t.Book, c, by),
             (DiscussionThread.Open t, ThreadCommand.SetPoll c) => StrawPollRules.Set(t.Book, c, by),
 
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
+            (_, ThreadCommand.FollowMeasure) => throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
 
     public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded) => ThreadFold.After(state, recorded);

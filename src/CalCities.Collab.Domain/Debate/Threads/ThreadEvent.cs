@@ -6,10 +6,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Everything that can have happened in a thread. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record ThreadEvent
+public closed record ThreadEvent
 {
-    private ThreadEvent() { }
-
     /// <summary>Whether the open-meeting guard counted its command.</summary>
     internal bool SpeaksToOthers() => this is Opened or Posted or Edited or Agreed or Summarized or Proposed or Reworded or ProposalRestored
         or ChangeSuggested or ChangeAccepted or ChangeDeclined or Sounded { Answer: not null }

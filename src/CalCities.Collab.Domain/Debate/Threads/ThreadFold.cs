@@ -23,7 +23,8 @@ internal static class ThreadFold
         (DiscussionThread.Closed t, ThreadEvent.Reopened) => new DiscussionThread.Open(After(t.Book, recorded)),
         (DiscussionThread.Closed t, ThreadEvent.OutcomeStated e) => new DiscussionThread.Closed(After(t.Book, recorded), e.Text),
         (DiscussionThread.Closed t, _) => t with { Book = After(t.Book, recorded) },
-        _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
+        (DiscussionThread.Unopened, _) =>
+            throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
     };
 
     private static ThreadBook After(ThreadBook book, Recorded<ThreadEvent> recorded)
@@ -75,7 +76,7 @@ internal static class ThreadFold
             IAboutPoll => book with { Polls = StrawPoll.Fold(book.Polls, recorded) },
             IAboutRequest => book with { Requests = AnswerRequest.Fold(book.Requests, recorded) },
             IAboutSubmission => book with { Submissions = Submission.Fold(book.Submissions, recorded) },
-            _ => throw new UnreachableException($"{happened.GetType().Name} can't happen in an opened thread."),
+            ThreadEvent.Opened => throw new UnreachableException("A thread is opened only once."),
         };
     }
 

@@ -148,7 +148,6 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             IAboutPoll => view with { Polls = StrawPoll.Fold(view.Polls, recorded) },
             IAboutRequest => view with { Requests = AnswerRequest.Fold(view.Requests, recorded) },
             IAboutSubmission => view with { Submissions = Submission.Fold(view.Submissions, recorded) },
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
         if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn
             or IAboutProposal or IAboutSubmission or IAboutWithholding)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Conferences;
@@ -56,7 +55,6 @@ public sealed record Conference(
             ConferenceEvent.Recalled e => view.With(e.Number,
                 one => one with { Placements = one.Placements.RemoveAll(placed => placed.Body == e.Body) }),
             ConferenceEvent.MeetingNoted e => view with { Meetings = [.. view.Meetings.Add(e.Meeting).TakeLast(MaxMeetings)] },
-            _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
     }
 

@@ -7,10 +7,8 @@ using CalCities.Collab.Meetings;
 namespace CalCities.Collab.Conferences;
 
 /// <summary>Everything that can be asked of a conference. Resolutions count from 1, and so do the versions of each.</summary>
-public abstract record ConferenceCommand : ICommand
+public closed record ConferenceCommand : ICommand
 {
-    private ConferenceCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => [.. Named().Where(stream => StreamId.TryParse(stream.ToString(), out _)).Distinct()];
 
     bool ICommand.NeedsParents => this is Withdraw or FollowMeeting;

@@ -47,7 +47,9 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
         ConferenceCommand.Analyze c => context.On(c.Number, one => ReviewRules.Analyze(context, one, c)),
         ConferenceCommand.Instruct c => context.On(c.Number, one => ReviewRules.Instruct(context, one, c)),
         ConferenceCommand.RecordEdition c => context.On(c.Number, one => ReviewRules.RecordEdition(context, one, c)),
-        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+        ConferenceCommand.Plan or ConferenceCommand.RecordAction or ConferenceCommand.Recheck
+            or ConferenceCommand.NoteMeeting or ConferenceCommand.FollowMeeting =>
+            throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
     };
 
     private static Decision<ConferenceEvent> Plan(Conference state, ConferencePlan plan, DecisionContext context)

@@ -7,10 +7,8 @@ using CalCities.Collab.Meetings.Preparing;
 namespace CalCities.Collab.Conferences;
 
 /// <summary>Everything that can have happened to a conference. Kinds are added, never changed.</summary>
-public abstract record ConferenceEvent
+public closed record ConferenceEvent
 {
-    private ConferenceEvent() { }
-
     [Kind("conferences.planned.v1")]
     public sealed record Planned(ConferencePlan Plan, string CommitteeName, string AssemblyName) : ConferenceEvent;
 

@@ -8,10 +8,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Dockets;
 
 /// <summary>Everything that can be asked of a docket.</summary>
-public abstract record DocketCommand : ICommand
+public closed record DocketCommand : ICommand
 {
-    private DocketCommand() { }
-
     /// <summary>A drafted item for the next agenda. Source: what brought it here; a later item of the same source takes its place while it waits.</summary>
     [Kind("dockets.enter")]
     public sealed record Enter(string Source, ItemText Item) : DocketCommand

@@ -6,10 +6,8 @@ using CalCities.Collab.Meetings.Preparing;
 namespace CalCities.Collab.Dockets;
 
 /// <summary>Everything that can have happened to a docket. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record DocketEvent
+public closed record DocketEvent
 {
-    private DocketEvent() { }
-
     [Kind("dockets.entered.v1")]
     public sealed record Entered(int Entry, string Source, ItemText Item) : DocketEvent
     {

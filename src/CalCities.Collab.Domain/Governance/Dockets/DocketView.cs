@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Preparing;
@@ -104,7 +103,6 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
         DocketEvent.TakenOff e =>
             view.With(e.Entry, known => known with { Meeting = null, WasPutOffTo = known.IsPutOff ? e.Meeting : null }),
         DocketEvent.Withdrawn e => view.With(e.Entry, known => known with { Item = e.Item, IsWithdrawn = true }),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     private DocketView With(int entry, Func<DocketEntry, DocketEntry> change) => this with { Entries = [.. Entries.Select(known => known.Entry == entry ? change(known) : known)] };

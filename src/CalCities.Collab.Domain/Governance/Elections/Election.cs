@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
@@ -293,7 +292,6 @@ public sealed record Election(
         ElectionEvent.Voided e =>
             WithLast(Rounds[^1] with { State = RoundState.Voided, VoidedFor = e.Reason, VoidedBy = e.By.DisplayName }),
         ElectionEvent.Finished e => this with { Report = e.Report },
-        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
 
     private bool InvitesNominations(ElectionEvent happened) => happened switch

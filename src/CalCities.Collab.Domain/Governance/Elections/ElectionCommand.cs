@@ -6,10 +6,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Elections;
 
 /// <summary>Everything that can be asked of an election. Offices go by their ids; nominees and rounds count from 1.</summary>
-public abstract record ElectionCommand : ICommand
+public closed record ElectionCommand : ICommand
 {
-    private ElectionCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => [.. Named().Where(stream => StreamId.TryParse(stream.ToString(), out _))];
 
     bool ICommand.NeedsParents => this is not (Plan or MakeKey or PassTrial or EnterShare);

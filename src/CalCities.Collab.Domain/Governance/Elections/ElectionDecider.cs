@@ -48,7 +48,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.EnterLot c => ResultRules.EnterLot(state, c, line),
             ElectionCommand.Declare c => ResultRules.Declare(state, c, line),
             ElectionCommand.EndEarly => state.Current is null ? ResultRules.Finished(state) : ElectionRefusals.Changed,
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            ElectionCommand.WithdrawDeparted => throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
         if (decision.Events is [var first, ..] && NominationRules.ValidateAccounts(state, first, context) is { } suspended)
             return suspended;

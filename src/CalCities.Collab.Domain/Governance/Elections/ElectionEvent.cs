@@ -7,10 +7,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Elections;
 
 /// <summary>Everything that can have happened in an election. Kinds are added, never changed.</summary>
-public abstract record ElectionEvent
+public closed record ElectionEvent
 {
-    private ElectionEvent() { }
-
     [Kind("elections.planned.v1")]
     public sealed record Planned(ElectionPlan Plan, string GroupName, Byline By) : ElectionEvent;
 

@@ -8,10 +8,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A meeting, as deciding needs it.</summary>
-public abstract record Meeting
+public closed record Meeting
 {
-    private Meeting() { }
-
     /// <summary>Empty in a view that hides the open vote's tally.</summary>
     public Journal Journal { get; init; } = Journal.Empty;
 

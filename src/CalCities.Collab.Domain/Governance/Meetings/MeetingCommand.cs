@@ -9,10 +9,8 @@ namespace CalCities.Collab.Meetings;
 /// Everything that can be asked of a meeting. Items, speakers, motions and votes are numbered by the meeting from 1 in the order in which
 /// they came. A seat is named by its holder: who acts for themselves names their seat, the clerk names whose entry it is.
 /// </summary>
-public abstract partial record MeetingCommand : ICommand
+public closed partial record MeetingCommand : ICommand
 {
-    private MeetingCommand() { }
-
     /// <summary>What it was pressed on: it is refused if that has moved on. Null where nobody looked.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Scene? On { get; init; }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Record;
@@ -125,6 +124,5 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or OfficesSettled => Parts.None,
         Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
-        _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };
 }

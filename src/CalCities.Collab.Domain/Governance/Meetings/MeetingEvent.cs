@@ -4,7 +4,6 @@ namespace CalCities.Collab.Meetings;
 /// Everything that can have happened in a meeting. Kinds are added, never changed: the log keeps them for ever.
 /// Where an act is another's than the seat's, Recorded says who entered it.
 /// </summary>
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
-    private MeetingEvent() { }
 }

@@ -118,6 +118,6 @@ internal static class MeetingFold
         Meeting.Sitting sitting => sitting with { Plan = plan },
         Meeting.Adjourned adjourned => adjourned with { Plan = plan },
         Meeting.Cancelled cancelled => cancelled with { Plan = plan },
-        _ => throw new UnreachableException($"The plan can't change in {meeting.GetType().Name}."),
+        Meeting.Unscheduled => throw new UnreachableException("A meeting that nobody scheduled has no plan to change."),
     };
 }

@@ -7,10 +7,8 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Referrals;
 
 /// <summary>Everything that can be asked of a bill's referral.</summary>
-public abstract record ReferralCommand : ICommand
+public closed record ReferralCommand : ICommand
 {
-    private ReferralCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to)
     {
         var (bill, position) = (new BillId(to.Key).Stream, new PositionId(to.Key).Stream);

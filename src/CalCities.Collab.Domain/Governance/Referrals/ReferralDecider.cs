@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
@@ -39,7 +38,6 @@ public sealed class ReferralDecider : IDecider<ReferralView, ReferralCommand, Re
         ReferralCommand.WithdrawComment c => CommentRules.Withdraw(state, c, context),
         ReferralCommand.HideComment c => CommentRules.Hide(state, c, context),
         ReferralCommand.UnhideComment c => CommentRules.Unhide(state, c, context),
-        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
     };
 
     public static ReferralView Fold(ReferralView state, Recorded<ReferralEvent> recorded) => ReferralView.Fold(state, recorded);

@@ -10,10 +10,8 @@ namespace CalCities.Collab.Referrals;
 /// Everything that can have happened to a bill's referral. Kinds are added, never changed. Number is the bill's ("SB 594"), and Name the
 /// group's at that time.
 /// </summary>
-public abstract record ReferralEvent
+public closed record ReferralEvent
 {
-    private ReferralEvent() { }
-
     [Kind("referrals.referred.v1")]
     public sealed record Referred(string Number, GroupId Committee, string Name, Byline By) : ReferralEvent;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Referrals;
@@ -57,7 +56,6 @@ public sealed record ReferralView(
         ReferralEvent.CommentUnhidden e => view.Hide(view.CommentOf(e.Committee, e.Author)!, reason: null),
         ReferralEvent.OutcomeTold e => view with { OutcomesTold = view.OutcomesTold.Add(e.Decision.Said) },
         ReferralEvent.OutcomeRetracted e => view with { OutcomesTold = view.OutcomesTold.Remove(e.Said) },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     private ReferralView With(ReferralEvent.ViewSent e, Recorded<ReferralEvent> recorded)

@@ -3,10 +3,8 @@ using CalCities.Collab.Meetings;
 namespace CalCities.Collab.StoredFiles;
 
 /// <summary>Everything that can be asked about uploads that are stored.</summary>
-public abstract record StoredFileCommand : ICommand
+public closed record StoredFileCommand : ICommand
 {
-    private StoredFileCommand() { }
-
     /// <summary>Nobody gets the file from now on. It is erased once a second person confirms.</summary>
     [Kind("files.request-erasure")]
     public sealed record RequestErasure(UploadKey File, string Reason) : StoredFileCommand, ICommand

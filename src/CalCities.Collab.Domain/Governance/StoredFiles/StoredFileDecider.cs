@@ -24,7 +24,7 @@ public sealed class StoredFileDecider : IDecider<StoredFilesView, StoredFileComm
             StoredFileCommand.ConfirmErasure c => Confirm(state, c, by),
             StoredFileCommand.CancelErasure c => Cancel(state, c, by),
             StoredFileCommand.ClearForPublic c => Clear(state, c, by, context),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            StoredFileCommand.CheckCopy => throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

@@ -4,10 +4,8 @@ using CalCities.Collab.Meetings;
 namespace CalCities.Collab.StoredFiles;
 
 /// <summary>Everything that can have been decided about uploads. No event holds a file's name, which can say too much.</summary>
-public abstract record StoredFileEvent
+public closed record StoredFileEvent
 {
-    private StoredFileEvent() { }
-
     /// <param name="Group">The group whose meeting the file was uploaded to; null for a file of no meeting.</param>
     [Kind("files.erasure-requested.v1")]
     public sealed record ErasureRequested(int Request, UploadKey File, GroupId? Group, Byline By, string Reason) : StoredFileEvent;

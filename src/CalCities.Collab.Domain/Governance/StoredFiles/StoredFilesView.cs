@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 
@@ -32,7 +31,6 @@ public sealed record StoredFilesView(int LastRequest, ImmutableList<Erasure> Era
         StoredFileEvent.Erased e => view.WithConfirmed(view.ErasureOf(e.File)!, new(e.By, recorded.Time)),
         StoredFileEvent.ErasedCopyFound => view,
         StoredFileEvent.ClearedForPublic e => view with { Cleared = view.Cleared.Add((e.Meeting, e.Hash)) },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     public Erasure? ErasureOf(UploadKey file) => Erasures.Find(one => one.File == file);

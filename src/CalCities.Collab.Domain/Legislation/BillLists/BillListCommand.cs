@@ -4,10 +4,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Everything that can be asked of a list of bills.</summary>
-public abstract record BillListCommand : ICommand
+public closed record BillListCommand : ICommand
 {
-    private BillListCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Create { Sharing.Group: { } group } => [group.Stream],

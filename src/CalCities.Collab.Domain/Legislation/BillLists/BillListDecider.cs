@@ -41,7 +41,7 @@ public sealed class BillListDecider : IDecider<BillListView, BillListCommand, Bi
                 from bill in c.Bills.Distinct() where state.Find(bill) is not null select new BillListEvent.Removed(bill)),
             BillListCommand.Edit c => Edit(state, c, by, context),
 
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            BillListCommand.Create => throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

@@ -4,10 +4,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Everything that can have happened to a list of bills. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record BillListEvent
+public closed record BillListEvent
 {
-    private BillListEvent() { }
-
     [Kind("lists.created.v1")]
     public sealed record Created(string Name, MemberId Creator, Sharing Sharing) : BillListEvent;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Voting;
 
@@ -53,7 +52,6 @@ public sealed record BillListView(BillListHead? Head, ImmutableArray<ListEntry> 
         }),
         BillListEvent.Assigned e => view.Change(e.Bill, entry => entry with { Owner = e.Owner }),
         BillListEvent.PositionSet e => view.Change(e.Bill, entry => entry with { Position = e.Position }),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     public ListEntry? Find(BillId bill) => Entries.FirstOrDefault(entry => entry.Bill == bill);

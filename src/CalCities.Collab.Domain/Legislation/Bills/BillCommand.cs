@@ -5,10 +5,8 @@ using CalCities.Collab.Hearings;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Everything that can be asked of a bill.</summary>
-public abstract record BillCommand : ICommand
+public closed record BillCommand : ICommand
 {
-    private BillCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         CheckDeadlines => [CalendarId.Legislature.Stream],

@@ -5,10 +5,8 @@ using CalCities.Collab.Hearings;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Everything that can have happened to a bill. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record BillEvent
+public closed record BillEvent
 {
-    private BillEvent() { }
-
     /// <summary>What in it is worth telling those who follow the bill; the same may be told by another event too, under the same key.</summary>
     [JsonIgnore]
     public ImmutableArray<BillNews> News => BillNewsIn.Of(this);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.Bills;
@@ -139,7 +138,6 @@ public sealed record BillView(
         BillEvent.TookOver { IsUndone: true } e => view with { Predecessors = view.Predecessors.Remove(e.From) },
         BillEvent.TookOver e =>
             view with { Predecessors = view.Predecessors.Add(e.From), Successor = view.Successor == e.From ? null : view.Successor },
-        _ => throw new UnreachableException($"No fold for {happened.GetType().Name}."),
     };
 
     /// <summary>The versions that the hub knows, the latest first, each with the moment from which it knew it.</summary>

@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Everything that can be asked of a committee of the Legislature.</summary>
-public abstract record CommitteeCommand : ICommand
+public closed record CommitteeCommand : ICommand
 {
-    private CommitteeCommand() { }
-
     public ImmutableArray<StreamId> Needs => [];
 
     /// <summary>Staff confirm or correct how it takes letters in this session. Page: where the committee says so, or empty.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Hearings;
@@ -27,14 +26,12 @@ public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand
         return command switch
         {
             CommitteeCommand.SetLetterRule c => SetRule(state, committee, c, by, California.Day(context.Time)),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 
     public static CommitteeState Fold(CommitteeState state, Recorded<CommitteeEvent> recorded) => recorded.Event switch
     {
         CommitteeEvent.LetterRuleSet e => new(e.Rule),
-        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
     public static Fact? GetFact(CommitteeState state) => state.Letters is { } rule ? new CommitteeFact(rule) : null;

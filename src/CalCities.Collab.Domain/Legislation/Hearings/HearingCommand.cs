@@ -6,10 +6,8 @@ using CalCities.Collab.Legislators;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Everything that can be asked of a hearing.</summary>
-public abstract record HearingCommand : ICommand
+public closed record HearingCommand : ICommand
 {
-    private HearingCommand() { }
-
     public virtual ImmutableArray<StreamId> Needs => [];
 
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch

@@ -68,7 +68,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             HearingCommand.ReportResults c => HearingResultRules.ReportSuspenseResults(state, c, hearing, byline, context.Time),
             HearingCommand.Confirm c => HearingResultRules.Confirm(state, c.Entry, byline),
             HearingCommand.Strike c => HearingResultRules.Strike(state, c.Entry, by, byline),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            HearingCommand.Observe or HearingCommand.ListFromHistory or HearingCommand.TakeRecord or HearingCommand.CheckLetters =>
+                throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

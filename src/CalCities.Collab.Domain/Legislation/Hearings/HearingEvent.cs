@@ -5,10 +5,8 @@ using CalCities.Collab.Bills;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Everything that can have happened to a hearing. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record HearingEvent
+public closed record HearingEvent
 {
-    private HearingEvent() { }
-
     /// <summary>The Legislature's agenda of the day; a committee may sit twice.</summary>
     [Kind("hearings.announced.v1")]
     public sealed record Announced(string Committee, ImmutableArray<Sitting> Sittings) : HearingEvent;

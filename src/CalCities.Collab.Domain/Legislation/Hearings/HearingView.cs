@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.Hearings;
@@ -104,7 +103,6 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
         HearingEvent.ReporterRemoved e => view with { Reporters = view.Reporters.RemoveAll(one => one.Member == e.Member) },
         HearingEvent.LetterReminderSet e => view with { Reminder = new(e.Due, [], view.Reminder is { WasEverSent: true }) },
         HearingEvent.LettersDueSoon e => view with { Reminder = LetterReminder.After(view.Reminder, e) },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     /// <summary>A bill that staff's word takes off while the whole hearing is off went off with it.</summary>

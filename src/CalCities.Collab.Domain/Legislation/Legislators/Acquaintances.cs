@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Legislators;
@@ -14,10 +13,8 @@ public readonly record struct AcquaintancesId(string Value)
     public override string ToString() => Value;
 }
 
-public abstract record AcquaintanceCommand : ICommand
+public closed record AcquaintanceCommand : ICommand
 {
-    private AcquaintanceCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this is Note ? [LegislatureId.California.Stream] : [];
 
     /// <summary>"I know this legislator well." How: may be empty.</summary>
@@ -28,10 +25,8 @@ public abstract record AcquaintanceCommand : ICommand
     public sealed record Remove : AcquaintanceCommand;
 }
 
-public abstract record AcquaintanceEvent
+public closed record AcquaintanceEvent
 {
-    private AcquaintanceEvent() { }
-
     [Kind("acquaintances.noted.v1")]
     public sealed record Noted(MemberId Member, string How, Byline By) : AcquaintanceEvent;
 
@@ -52,7 +47,6 @@ public sealed record AcquaintanceView(ImmutableArray<AcquaintanceEvent.Noted> No
     {
         AcquaintanceEvent.Noted e => new(view.Notes.RemoveAll(note => note.Member == e.Member).Add(e)),
         AcquaintanceEvent.Removed e => new(view.Notes.RemoveAll(note => note.Member == e.Member)),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 }
 

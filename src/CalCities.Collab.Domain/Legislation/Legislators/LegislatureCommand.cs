@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Legislators;
 
 /// <summary>Everything that can be asked of the list of legislators, their committees and the cities' districts.</summary>
-public abstract record LegislatureCommand : ICommand
+public closed record LegislatureCommand : ICommand
 {
-    private LegislatureCommand() { }
-
     /// <summary>Takes note of the rows of an extract's table of legislators. Seats that it doesn't list stay as they are.</summary>
     [Kind("legislators.observe")]
     public sealed record Observe(ImmutableArray<SeenSeat> Seats) : LegislatureCommand;

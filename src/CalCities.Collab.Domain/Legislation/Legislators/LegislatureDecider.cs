@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Legislators;
 
 /// <summary>The rules of the list of legislators: imports say what is public, and staff's corrections outlast them.</summary>
@@ -34,7 +32,6 @@ public sealed class LegislatureDecider : IDecider<LegislatureView, LegislatureCo
             LegislatureCommand.LinkName c => LinkName(state, c),
             LegislatureCommand.MoveTerm c => MoveTerm(state, c),
             LegislatureCommand.SetDistricts c => SetDistricts(state, c),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Legislators;
 
 /// <summary>Everything that can have happened to the list of legislators. Kinds are added, never changed.</summary>
-public abstract record LegislatureEvent
+public closed record LegislatureEvent
 {
-    private LegislatureEvent() { }
-
     /// <summary>A new term, or more about one. A person's first term makes them known.</summary>
     [Kind("legislators.seated.v1")]
     public sealed record Seated(LegislatorId Legislator, Term Term) : LegislatureEvent;

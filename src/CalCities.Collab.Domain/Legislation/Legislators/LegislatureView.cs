@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Legislators;
 
 /// <summary>Legislators of all sessions, their committees, and the districts that were set in place of <see cref="Map2021"/>.</summary>
@@ -43,7 +41,6 @@ public sealed record LegislatureView(
         },
         LegislatureEvent.NameLinked e => view with { Links = Put(view.Links, e.Link, e.IsRemoved, e.Link.Replaces) },
         LegislatureEvent.DistrictsSet e => view with { Districts = [.. e.Cities.Concat(view.Districts).DistinctBy(city => city.City)] },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     internal LegislativeCommittee? ImportedCommittee(string key) => Lookup().Imported.GetValueOrDefault(key);

@@ -25,10 +25,8 @@ public readonly record struct AreaRulesId(string Value)
 }
 
 /// <summary>Everything that can be asked of the areas' rules.</summary>
-public abstract record AreaRulesCommand : ICommand
+public closed record AreaRulesCommand : ICommand
 {
-    private AreaRulesCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Set { Rules.Lead: { } lead } c => [c.Area.Stream, lead.Stream],
@@ -50,10 +48,8 @@ public abstract record AreaRulesCommand : ICommand
 }
 
 /// <summary>Everything that can have happened to the areas' rules. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record AreaRulesEvent
+public closed record AreaRulesEvent
 {
-    private AreaRulesEvent() { }
-
     [Kind("areas.rules-set.v1")]
     public sealed record RulesSet(GroupId Area, AreaRules Rules) : AreaRulesEvent
     {

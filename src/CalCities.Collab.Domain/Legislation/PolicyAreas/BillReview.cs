@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Serialization;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Groups;
@@ -32,10 +31,8 @@ public sealed record BillMark(BillId Bill, Verdict Verdict, string Rewrite);
 public sealed record MarkChange(BillMark To, Verdict Shown);
 
 /// <summary>Everything that can be asked of a review. A command names up to <see cref="BillReviewDecider.MaxBills"/> bills.</summary>
-public abstract record BillReviewCommand : ICommand
+public closed record BillReviewCommand : ICommand
 {
-    private BillReviewCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Mark { Changes.IsDefault: false } c =>
@@ -77,10 +74,8 @@ public abstract record BillReviewCommand : ICommand
 }
 
 /// <summary>Everything that can have happened in a review. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record BillReviewEvent
+public closed record BillReviewEvent
 {
-    private BillReviewEvent() { }
-
     [Kind("reviews.marked.v1")]
     public sealed record Marked(GroupId Area, BillMark Mark) : BillReviewEvent;
 
@@ -124,7 +119,6 @@ public sealed record BillReview(
             Departed = e.Departed is { } departed ? view.Departed.SetItem(e.Bill, departed) : view.Departed.Remove(e.Bill),
         },
         BillReviewEvent.Noted e => view with { Notes = view.Notes.SetItem(e.Bill, e.Text) },
-        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
     public BillMark MarkOf(GroupId area, BillId bill) => In(area).GetValueOrDefault(bill) ?? new(bill, Verdict.Open, "");

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 
@@ -24,7 +23,6 @@ public sealed class BillReviewDecider : IDecider<BillReview, BillReviewCommand, 
         BillReviewCommand.Mark c => Mark(state, c, context),
         BillReviewCommand.Assign c => Assign(state, c, context),
         BillReviewCommand.Note c => Note(state, c, context),
-        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
     };
 
     public static BillReview Fold(BillReview state, Recorded<BillReviewEvent> recorded) => BillReview.Fold(state, recorded);

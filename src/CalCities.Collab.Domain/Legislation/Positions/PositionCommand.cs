@@ -6,10 +6,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Positions;
 
 /// <summary>Everything that can be asked of the position on a measure.</summary>
-public abstract record PositionCommand : ICommand
+public closed record PositionCommand : ICommand
 {
-    private PositionCommand() { }
-
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
     {
         EnterDecision c => [new BillId(to.Key).Stream, c.Group.Stream],

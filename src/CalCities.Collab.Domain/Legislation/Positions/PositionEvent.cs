@@ -10,10 +10,8 @@ namespace CalCities.Collab.Positions;
 /// Everything that can have happened to the position on a measure. Kinds are added, never changed: the log keeps them for ever.
 /// Print: the latest version of the bill that the hub knew of when it was decided; empty when it knew of none.
 /// </summary>
-public abstract record PositionEvent
+public closed record PositionEvent
 {
-    private PositionEvent() { }
-
     /// <summary>Number as it reads ("AB 831").</summary>
     [Kind("positions.recommended.v1")]
     public sealed record Recommended(string Number, MotionWords Words, string Analysis, string Print, Byline By) : PositionEvent;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Voting;
@@ -31,7 +30,6 @@ internal static class PositionFold
         PositionEvent.PassedOn e => view with { PassedTo = e.Copy is null ? null : e.To },
         PositionEvent.Inherited e => Inheritance.After(view, e, recorded.Version),
         PositionEvent.PutOnBallot e => view with { Number = e.Number, OnBallot = e.Measure },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     /// <summary>The entry keeps its id, so that staff's confirmations of it hold.</summary>

@@ -31,7 +31,9 @@ internal sealed class PositionRules(PositionView state, BillFact bill, Actor.Per
             PositionCommand.SetTier c => SetTier(c),
             PositionCommand.Summarize c => Summarize(c),
             PositionCommand.PutOnBallot c => PutOnBallot(c),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            PositionCommand.Import or PositionCommand.UndoImport or PositionCommand.Resolve or PositionCommand.Conclude
+                or PositionCommand.Resume or PositionCommand.CheckFreshness or PositionCommand.PassOn or PositionCommand.Inherit =>
+                throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

@@ -3,10 +3,8 @@ using CalCities.Collab.BillNumbers;
 namespace CalCities.Collab.SavedSearches;
 
 /// <summary>Everything that can be asked of a member's saved searches.</summary>
-public abstract record SavedSearchCommand : ICommand
+public closed record SavedSearchCommand : ICommand
 {
-    private SavedSearchCommand() { }
-
     [Kind("searches.save")]
     public sealed record Save(string Text) : SavedSearchCommand;
 

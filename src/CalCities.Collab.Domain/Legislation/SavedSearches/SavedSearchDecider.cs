@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.SavedSearches;
@@ -27,7 +26,6 @@ public sealed class SavedSearchDecider : IDecider<SavedSearchesView, SavedSearch
             SavedSearchCommand.Remove c => new SavedSearchEvent.Removed(c.Number),
             SavedSearchCommand.Check c => Check(state.Find(c.Number), c),
             SavedSearchCommand.Pause c => Pause(state.Find(c.Number), c.AsOf),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

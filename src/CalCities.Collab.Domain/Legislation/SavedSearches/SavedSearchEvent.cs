@@ -3,10 +3,8 @@ using CalCities.Collab.BillNumbers;
 namespace CalCities.Collab.SavedSearches;
 
 /// <summary>What can have happened to a member's saved searches. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record SavedSearchEvent
+public closed record SavedSearchEvent
 {
-    private SavedSearchEvent() { }
-
     /// <summary>A member's searches are numbered from 1, and no number is used twice.</summary>
     [Kind("searches.saved.v1")]
     public sealed record Saved(int Number, string Text) : SavedSearchEvent;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.SavedSearches;
@@ -26,7 +25,6 @@ public sealed record SavedSearchesView(string Owner, ImmutableArray<SavedSearch>
             search with { AsOf = e.AsOf, Matches = search.Matches.Except(e.Left).Union(e.Entered), IsPaused = false }),
         SavedSearchEvent.Found e => view.Change(e.Number, search => WithFinds(search, e, recorded.Time)),
         SavedSearchEvent.Paused e => view.Change(e.Number, search => search with { AsOf = e.AsOf, IsPaused = true }),
-        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
     public SavedSearch? Find(int number) => Searches.FirstOrDefault(search => search.Number == number);

@@ -4,10 +4,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Applications;
 
 /// <summary>Everything that can be asked of a round. By: the desk on which the officer saw the application.</summary>
-public abstract record RoundCommand : ICommand
+public closed record RoundCommand : ICommand
 {
-    private RoundCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Open c => [.. c.Plan.Groups.Select(group => group.Stream)],

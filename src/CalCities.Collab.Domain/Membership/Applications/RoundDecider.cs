@@ -43,7 +43,7 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
             RoundCommand.UndoApproval c => JoinRequests.UndoApproval(state.Find(c.Member), c, context),
             RoundCommand.Settle c => Settle(state.Find(c.Member), c),
             RoundCommand.Finish => Finish(state),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            RoundCommand.AskToJoin => throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

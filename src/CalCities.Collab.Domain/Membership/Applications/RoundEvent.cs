@@ -1,14 +1,11 @@
-using System.Diagnostics;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Applications;
 
 /// <summary>Everything that can have happened in a round. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record RoundEvent
+public closed record RoundEvent
 {
-    private RoundEvent() { }
-
     [Kind("applications.opened.v1")]
     public sealed record Opened(RoundPlan Plan) : RoundEvent;
 
@@ -68,7 +65,6 @@ public abstract record RoundEvent
         NotPlaced e => (e.Member, "You were not placed this time. Thank you for applying. You can attend meetings and apply next time."),
         ApprovalUndone e => (e.Member, "The approval was taken back."),
         Opened or DeadlineMoved or Chosen or Returned or Finished => null,
-        _ => throw new UnreachableException($"No news of {GetType().Name}."),
     };
 }
 

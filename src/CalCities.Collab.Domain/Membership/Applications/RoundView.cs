@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Applications;
@@ -33,7 +32,6 @@ public sealed record RoundView(RoundPlan? Plan, bool IsFinished, ImmutableSorted
         RoundEvent.NotPlaced e => With(e.Member, new Progress.NotPlaced()),
         RoundEvent.ApprovalUndone e => With(e.Member, new Progress.NotPlaced()),
         RoundEvent.Finished => this with { IsFinished = true },
-        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
 
     private RoundView With(MemberId member, Progress progress) => With(member, one => one with { Progress = progress });
@@ -57,10 +55,8 @@ public sealed record Applicant(Application Application, int Passed, Progress Pro
 
 public sealed record ApplicantStep(DateTimeOffset At, string Words);
 
-public abstract record Progress
+public closed record Progress
 {
-    private Progress() { }
-
     /// <summary>Hindrance: why this desk's last appointment came to nothing.</summary>
     public sealed record Waiting(string? Hindrance) : Progress;
 

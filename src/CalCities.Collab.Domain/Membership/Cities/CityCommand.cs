@@ -4,10 +4,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Cities;
 
 /// <summary>Everything that can be asked of a city.</summary>
-public abstract record CityCommand : ICommand
+public closed record CityCommand : ICommand
 {
-    private CityCommand() { }
-
     /// <inheritdoc cref="GroupCommand.Replaces"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Replaces { get; init; }

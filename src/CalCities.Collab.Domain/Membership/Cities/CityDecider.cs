@@ -4,10 +4,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Cities;
 
 /// <summary>A city, as deciding needs it.</summary>
-public abstract record City
+public closed record City
 {
-    private City() { }
-
     public sealed record Unregistered : City;
 
     /// <summary>Since is the day on which membership last began or ended, null when it never did; Before: what that was until it last began.</summary>
@@ -75,8 +73,6 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
             (City.Registered s, CityCommand.Withdraw c) => !s.Known.IsMember ? Decision<CityEvent>.Accept() : Misdated(s, c.From, context) is { } refusal ? refusal : new CityEvent.Withdrawn(c.From),
             (City.Registered s, CityCommand.SizeBody c) => SizeBody(s, c),
             (City.Registered s, CityCommand.Designate c) => Designate(s, c, context),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
     public static City Fold(City state, Recorded<CityEvent> recorded) =>
@@ -91,7 +87,8 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
             (City.Registered s, CityEvent.Withdrawn e) => s with { Known = s.Known with { IsMember = false }, Since = e.From == s.Since ? s.Before : e.From, Delegation = null },
             (City.Registered s, CityEvent.BodySized e) => s with { Known = Sized(s.Known, e, recorded.Actor) },
             (City.Registered s, CityEvent.Designated e) => s with { Delegation = new Delegation(e.Delegate, e.Alternates, e.CouncilActedOn) },
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
+            (City.Unregistered, _) or (_, CityEvent.Registered) =>
+                throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? GetFact(City state) => state is City.Registered s ? s.Known : null;

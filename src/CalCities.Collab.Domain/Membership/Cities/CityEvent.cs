@@ -3,10 +3,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Cities;
 
 /// <summary>Everything that can have happened to a city. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record CityEvent
+public closed record CityEvent
 {
-    private CityEvent() { }
-
     [Kind("cities.registered.v1")]
     public sealed record Registered(string Name, string County, GroupId Division) : CityEvent;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Cities;
@@ -31,7 +30,6 @@ public sealed record CityView(
                 IsCouncilAssumed = e.Body == LocalBody.Council ? AssumedCouncil.IsAssumed(e, recorded.Actor) : view.IsCouncilAssumed,
             },
             CityEvent.Designated e => view with { Delegation = new Delegation(e.Delegate, e.Alternates, e.CouncilActedOn) },
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
 }
 

@@ -5,10 +5,8 @@ using CalCities.Collab.Notices;
 namespace CalCities.Collab.Following;
 
 /// <summary>Everything that a member can ask of what they follow.</summary>
-public abstract record FollowingCommand : ICommand
+public closed record FollowingCommand : ICommand
 {
-    private FollowingCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Follow { Subject.FactStream: { } stream } => [stream],

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
@@ -46,8 +45,6 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingCommand.Mute c => context.Actor is Actor.Person person && person.Profile.RoleIn(c.Group) is not null ? new FollowingEvent.Muted(c.Group) : FollowingRefusals.NoSeatToMute,
             FollowingCommand.Unmute c => state.Muted.Contains(c.Group.Value) ? new FollowingEvent.Unmuted(c.Group) : Decision<FollowingEvent>.Accept(),
             FollowingCommand.Subscribe c => Subscribe(state, c, context),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
 
     public static Followed Fold(Followed state, Recorded<FollowingEvent> recorded) =>
@@ -58,7 +55,6 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingEvent.Muted e => state with { Muted = state.Muted.Add(e.Group.Value) },
             FollowingEvent.Unmuted e => state with { Muted = state.Muted.Remove(e.Group.Value) },
             FollowingEvent.Subscribed e => state with { Subscriptions = new(state.Subscriptions.ByGroup.SetItem(e.Group.Value, e.Mail)) },
-            _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
 
     /// <summary>The limit on subjects doesn't apply, so that nothing is dropped.</summary>

@@ -4,10 +4,8 @@ using CalCities.Collab.Notices;
 namespace CalCities.Collab.Following;
 
 /// <summary>Everything that can have happened to what a member follows. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record FollowingEvent
+public closed record FollowingEvent
 {
-    private FollowingEvent() { }
-
     [Kind("following.followed.v1")]
     public sealed record Followed(SubjectId Subject) : FollowingEvent;
 

@@ -8,10 +8,8 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab.Groups;
 
 /// <summary>Everything that can be asked of a group.</summary>
-public abstract record GroupCommand : ICommand
+public closed record GroupCommand : ICommand
 {
-    private GroupCommand() { }
-
     /// <summary>The setting that its sender saw (<see cref="Edits.TextOf"/>). Null replaces whatever is saved.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Replaces { get; init; }

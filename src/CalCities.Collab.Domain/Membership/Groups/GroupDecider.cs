@@ -14,10 +14,8 @@ public sealed record Held(Role Role, Appointer? By, MemberId? AlternateFor)
 }
 
 /// <summary>A group, as deciding needs it.</summary>
-public abstract record Body
+public closed record Body
 {
-    private Body() { }
-
     public sealed record Unfounded : Body;
 
     /// <summary>Seats by member; allotments by appointer.</summary>
@@ -146,8 +144,6 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 : Decision<GroupEvent>.Accept([.. Vacated(g.Seats.Keys), new GroupEvent.Merged(c.Into)]),
             (Body.Founded g, GroupCommand.Retire c) => c.Reason is not { Length: > 0 and <= MaxReasonLength } ? GroupRefusals.ReasonMissing
                 : Decision<GroupEvent>.Accept([.. Vacated(g.Seats.Keys), new GroupEvent.Retired(c.Reason)]),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
     public static Body Fold(Body state, Recorded<GroupEvent> recorded)
@@ -201,11 +197,11 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             },
             (Body.Founded g, GroupEvent.SecretaryNamed e) => g with { Known = g.Known with { Secretary = e.Member } },
             (Body.Founded g, GroupEvent.TermPlanned e) => g with { Next = NextTerm.Planned(g.Next, e) },
-            (Body.Founded { Next: { } next } g, GroupEvent.NextRosterMarked e) => g with { Next = next with { IsComplete = e.IsComplete } },
-            (Body.Founded { Next: { } next } g, GroupEvent.TermOverdue) => g with { Next = next with { IsOverdue = true } },
-            (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
-                g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
-            (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
+            (Body.Founded g, GroupEvent.NextRosterMarked e) => WithNext(g, next => next with { IsComplete = e.IsComplete }),
+            (Body.Founded g, GroupEvent.TermOverdue) => WithNext(g, next => next with { IsOverdue = true }),
+            (Body.Founded g, GroupEvent.NextAppointed e) =>
+                WithNext(g, next => next with { Seats = next.Seats.SetItem(e.Member.Value, new(e.Role, e.Appointer, e.AlternateFor)) }),
+            (Body.Founded g, GroupEvent.NextVacated e) => WithNext(g, next => next with { Seats = next.Seats.Remove(e.Member.Value) }),
             (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting) => state,
             (Body.Founded, GroupEvent.PassedOver or GroupEvent.DelegateMissing) => state,
             (Body.Founded g, GroupEvent.LobbyistNamed e) => g with { Lobbyist = e.Lobbyist },
@@ -224,8 +220,15 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.DefeatsNoted e) => g with { Known = g.Known with { Defeats = e.Defeats } },
             (Body.Founded g, GroupEvent.TitlesMoved e) => g with { Officers = SeatMoves.TitlesAfter(g.Officers, e) },
             (Body.Founded g, GroupEvent.Merged or GroupEvent.Retired) => new Body.Ended(g.Known with { HasEnded = true }),
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
+            (Body.Unfounded or Body.Ended, _) or (_, GroupEvent.Founded) =>
+                throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
+
+    private static Body.Founded WithNext(Body.Founded group, Func<NextTerm, NextTerm> change)
+    {
+        var next = group.Next ?? throw new UnreachableException("The next term changes only after it is planned.");
+        return group with { Next = change(next) };
+    }
 
     public static Fact? GetFact(Body state) => state switch
     {

@@ -9,10 +9,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Groups;
 
 /// <summary>Everything that can have happened in a group. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record GroupEvent
+public closed record GroupEvent
 {
-    private GroupEvent() { }
-
     /// <summary>Scope is what the group deals with, in one sentence for its page.</summary>
     [Kind("groups.founded.v1")]
     public sealed record Founded(string Name, GroupKind Kind, string Scope) : GroupEvent

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Groups;
 
 /// <summary>What pages show of a group. Seats by member in the order of their ids; History is what became of it, the last first.</summary>
@@ -180,7 +178,6 @@ public sealed record GroupView(
             GroupEvent.TitlesMoved e => view with { Elected = SeatMoves.TitlesAfter(view.Elected, e) },
             GroupEvent.Merged e => view with { End = new GroupEnd(e.Into, null), History = view.Past(recorded, "Merged into another group") },
             GroupEvent.Retired e => view with { End = new GroupEnd(null, e.Reason), History = view.Past(recorded, $"Retired: {e.Reason}") },
-            _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
         };
 
     private ImmutableList<GroupPast> Past(Recorded<GroupEvent> recorded, string what) => History.Insert(0, new GroupPast(recorded.Time, what));

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Records;
 
 /// <summary>No download depends on an earlier one, so there is nothing to remember.</summary>
@@ -17,13 +15,11 @@ public sealed class CityRecordDecider : IDecider<CityRecordState, CityRecordComm
         return command switch
         {
             CityRecordCommand.NoteDownload c => new CityRecordEvent.Downloaded(c.ClerkName, c.CityName, c.IncludesCaucuses, c.Officials),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 
     public static CityRecordState Fold(CityRecordState state, Recorded<CityRecordEvent> recorded) => recorded.Event switch
     {
         CityRecordEvent.Downloaded => state,
-        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 }

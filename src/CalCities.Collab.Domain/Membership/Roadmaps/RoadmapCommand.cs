@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Roadmaps;
 
 /// <summary>Everything that can be asked of a roadmap.</summary>
-public abstract record RoadmapCommand : ICommand
+public closed record RoadmapCommand : ICommand
 {
-    private RoadmapCommand() { }
-
     /// <summary>Trained: the day of their latest ethics training, if any.</summary>
     [Kind("roadmaps.set-dates")]
     public sealed record SetDates(DateOnly TookOffice, DateOnly? Trained) : RoadmapCommand

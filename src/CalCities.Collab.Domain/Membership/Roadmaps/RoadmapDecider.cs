@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Roadmaps;
 
 /// <summary>The rules of a roadmap: a member's own notes, which prove nothing to anyone.</summary>
@@ -15,7 +13,6 @@ public sealed class RoadmapDecider : IDecider<RoadmapView, RoadmapCommand, Roadm
         {
             RoadmapCommand.SetDates c => SetDates(c, California.Day(context.Time)),
             RoadmapCommand.WatchMeeting => state.HasWatched ? Decision<RoadmapEvent>.Accept() : new RoadmapEvent.MeetingWatched(),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

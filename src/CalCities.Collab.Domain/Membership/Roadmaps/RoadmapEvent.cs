@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Roadmaps;
 
 /// <summary>Everything that can have happened on a roadmap. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record RoadmapEvent
+public closed record RoadmapEvent
 {
-    private RoadmapEvent() { }
-
     [Kind("roadmaps.dates-set.v1")]
     public sealed record DatesSet(DateOnly TookOffice, DateOnly? Trained) : RoadmapEvent
     {

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Roadmaps;
 
 public sealed record RoadmapView(string Owner, DateOnly? TookOffice, DateOnly? Trained, bool HasWatched) : IView<RoadmapView, RoadmapEvent>
@@ -38,7 +36,6 @@ public sealed record RoadmapView(string Owner, DateOnly? TookOffice, DateOnly? T
         RoadmapEvent.DatesSet e =>
             view with { Owner = recorded.Stream.Key, TookOffice = e.TookOffice, Trained = e.Trained, FiscalTrained = e.FiscalTrained },
         RoadmapEvent.MeetingWatched => view with { Owner = recorded.Stream.Key, HasWatched = true },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     public bool IsTrainedOn(DateOnly day) => Trained?.AddYears(2) >= day;

@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Rosters;
 
 /// <summary>Everything that can be asked of an import of a roster.</summary>
-public abstract record RosterCommand : ICommand
+public closed record RosterCommand : ICommand
 {
-    private RosterCommand() { }
-
     /// <summary>Begins an import. File is the hash of the upload, which isn't kept. Plan is that of the stored changes.</summary>
     [Kind("rosters.begin")]
     public sealed record Begin(string File, string Plan, int People, int Seats) : RosterCommand;

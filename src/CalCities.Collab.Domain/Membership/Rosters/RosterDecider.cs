@@ -1,12 +1,8 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Rosters;
 
 /// <summary>An import of a roster, as the stages it can be in.</summary>
-public abstract record Roster
+public closed record Roster
 {
-    private Roster() { }
-
     public sealed record Unbegun : Roster;
 
     /// <summary>What the file says is being brought in.</summary>
@@ -51,8 +47,6 @@ public sealed class RosterDecider : IDecider<Roster, RosterCommand, RosterEvent>
             (Roster.Undoing, RosterCommand.FinishUndo { Refused: { } refused }) => new RosterEvent.PartlyUndone(Cut(refused)),
             (Roster.Undoing, RosterCommand.FinishUndo) => new RosterEvent.Undone(),
             (_, RosterCommand.FinishUndo) => Decision<RosterEvent>.Accept(),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
     public static Roster Fold(Roster state, Recorded<RosterEvent> recorded) =>
@@ -62,7 +56,6 @@ public sealed class RosterDecider : IDecider<Roster, RosterCommand, RosterEvent>
             RosterEvent.Finished => new Roster.Finished(),
             RosterEvent.UndoBegun => new Roster.Undoing(),
             RosterEvent.GivenUp or RosterEvent.Undone or RosterEvent.PartlyUndone => new Roster.Ended(),
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     private static string Cut(string reason) => reason.Length <= MaxReasonLength ? reason : reason[..MaxReasonLength];

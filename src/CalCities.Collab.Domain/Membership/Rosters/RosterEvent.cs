@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Rosters;
 
 /// <summary>Everything that can have happened to an import of a roster. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record RosterEvent
+public closed record RosterEvent
 {
-    private RosterEvent() { }
-
     /// <summary>File is the hash of the upload, which is not kept, and Plan that of a stored file. No event holds an address.</summary>
     [Kind("rosters.begun.v1")]
     public sealed record Begun(string File, string Plan, int People, int Seats) : RosterEvent;

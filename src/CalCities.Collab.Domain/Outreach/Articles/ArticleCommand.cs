@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Articles;
 
 /// <summary>Everything that can be asked of an article.</summary>
-public abstract record ArticleCommand : ICommand
+public closed record ArticleCommand : ICommand
 {
-    private ArticleCommand() { }
-
     /// <summary>Revision: the one that the writer began from, 0 for a new article.</summary>
     [Kind("articles.publish")]
     public sealed record Publish(ArticleText Text, long Revision) : ArticleCommand;

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Articles;
 
 /// <summary>The rules of the public pages' texts: staff publish them, and nobody replaces words that they have not been told of.</summary>
@@ -31,7 +29,6 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
         {
             ArticleCommand.Publish c => Publish(state, Clean(c.Text), c.Revision),
             ArticleCommand.TakeDown => state.IsPublic ? new ArticleEvent.TakenDown() : Decision<ArticleEvent>.Accept(),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Articles;
 
 /// <summary>Everything that can have happened to an article. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record ArticleEvent
+public closed record ArticleEvent
 {
-    private ArticleEvent() { }
-
     [Kind("articles.published.v1")]
     public sealed record Published(ArticleText Text) : ArticleEvent;
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Articles;
 
 /// <summary>An article as it was last published, for deciding and for editing; no text before that.</summary>
@@ -11,7 +9,6 @@ public sealed record ArticleView(ArticleText? Text, long Revision, bool IsPublic
     {
         ArticleEvent.Published e => new(e.Text, recorded.Version, IsPublic: true),
         ArticleEvent.TakenDown => new(view.Text, recorded.Version, IsPublic: false),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 }
 

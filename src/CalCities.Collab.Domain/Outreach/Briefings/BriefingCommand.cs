@@ -3,10 +3,8 @@ using System.Text.Json.Serialization;
 namespace CalCities.Collab.Briefings;
 
 /// <summary>Everything that can be asked of a briefing. Questions and polls count from 1, choices from 0.</summary>
-public abstract record BriefingCommand : ICommand
+public closed record BriefingCommand : ICommand
 {
-    private BriefingCommand() { }
-
     Pace ICommand.Pace => this is Ask ? Pace.Writing : Pace.Ordinary;
 
     /// <summary>Revision: the plan's that the writer began from, 0 for a new briefing.</summary>

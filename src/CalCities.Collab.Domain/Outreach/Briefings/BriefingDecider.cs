@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Briefings;
 
 using static BriefingCommand;
@@ -63,7 +61,6 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (_, CorrectName c) => Certifying.CorrectName(state, c),
             (_, CorrectMinutes c) => Certifying.RecordAttendance(state, c),
             (_, IssueCertificate c) => Certifying.Issue(state, c),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Briefings;
 
 /// <summary>Everything that can have happened to a briefing. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record BriefingEvent
+public closed record BriefingEvent
 {
-    private BriefingEvent() { }
-
     /// <summary>Moves: its title, time or length is another than before, so calendars must follow.</summary>
     [Kind("briefings.announced.v1")]
     public sealed record Announced(BriefingPlan Plan, bool Moves) : BriefingEvent;

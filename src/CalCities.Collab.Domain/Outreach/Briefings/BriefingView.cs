@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Briefings;
@@ -124,7 +123,6 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         BriefingEvent.CertificateIssued e => With(e.Attendee, one => one with { CertificateNumber = e.Number }),
         BriefingEvent.Ended => this with { HasEnded = true },
         BriefingEvent.RecapPublished e => this with { Recap = e.Recap },
-        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
 
     private static ImmutableSortedDictionary<string, T> ByName<T>() => ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Filings;
 
 /// <summary>Everything that can be asked of the filings. Nothing removes one.</summary>
-public abstract record FilingCommand : ICommand
+public closed record FilingCommand : ICommand
 {
-    private FilingCommand() { }
-
     [Kind("filings.post")]
     public sealed record Post(Filing Filing) : FilingCommand;
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Filings;
 
 /// <summary>The rules of filings: posted once, and corrected only by an amendment beside them.</summary>
@@ -16,7 +14,6 @@ public sealed class FilingDecider : IDecider<FilingsView, FilingCommand, FilingE
         return command switch
         {
             FilingCommand.Post c => Post(state, c.Filing with { Form = PlainText.Line(c.Filing.Form) }, California.Day(context.Time)),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Filings;
 
 /// <summary>Everything that can have happened to the filings. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record FilingEvent
+public closed record FilingEvent
 {
-    private FilingEvent() { }
-
     [Kind("filings.posted.v1")]
     public sealed record Posted(Filing Filing) : FilingEvent;
 }

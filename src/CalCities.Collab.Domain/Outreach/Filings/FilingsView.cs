@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Filings;
 
 /// <summary>A filing with its number, from 1, and the moment at which the hub made it public.</summary>
@@ -13,7 +11,6 @@ public sealed record FilingsView(ImmutableArray<PostedFiling> All) : IView<Filin
     public static FilingsView Fold(FilingsView view, Recorded<FilingEvent> recorded) => recorded.Event switch
     {
         FilingEvent.Posted e => new(view.All.Add(new(view.All.Length + 1, e.Filing, recorded.Time))),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     public PostedFiling? Find(int number) => All.FirstOrDefault(posted => posted.Number == number);

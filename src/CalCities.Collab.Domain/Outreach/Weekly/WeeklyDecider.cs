@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Weekly;
 
 /// <summary>Staff can write a week's paragraph ahead, and correct it until the week is over.</summary>
@@ -17,7 +15,6 @@ public sealed class WeeklyDecider : IDecider<WeeklyView, WeeklyCommand, WeeklyEv
         return command switch
         {
             WeeklyCommand.WriteParagraph c => Write(state, California.MondayOf(c.Day), PlainText.Lines(c.Text), context.Time),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

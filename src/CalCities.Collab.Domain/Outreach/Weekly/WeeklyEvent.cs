@@ -1,9 +1,7 @@
 namespace CalCities.Collab.Weekly;
 
-public abstract record WeeklyEvent
+public closed record WeeklyEvent
 {
-    private WeeklyEvent() { }
-
     /// <summary>The text is empty where staff removed it.</summary>
     [Kind("weekly.paragraph-written.v1")]
     public sealed record ParagraphWritten(DateOnly Monday, string Text) : WeeklyEvent;

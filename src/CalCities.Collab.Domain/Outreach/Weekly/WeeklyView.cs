@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Weekly;
 
 /// <summary>Staff's paragraphs, by the Monday of their email.</summary>
@@ -10,7 +8,6 @@ public sealed record WeeklyView(ImmutableDictionary<DateOnly, string> Paragraphs
     public static WeeklyView Fold(WeeklyView view, Recorded<WeeklyEvent> recorded) => recorded.Event switch
     {
         WeeklyEvent.ParagraphWritten e => new(view.Paragraphs.SetItem(e.Monday, e.Text)),
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     /// <summary>Empty if the week has none.</summary>

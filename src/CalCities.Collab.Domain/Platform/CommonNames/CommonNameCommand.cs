@@ -1,10 +1,8 @@
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>Everything that staff can ask of the list of common names.</summary>
-public abstract record CommonNameCommand : ICommand
+public closed record CommonNameCommand : ICommand
 {
-    private CommonNameCommand() { }
-
     [Kind("names.add")]
     public sealed record Add(CommonNameId Id, string Name, ImmutableArray<string> Meanings) : CommonNameCommand;
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>The rules of the list: each name is on it once, with meanings that a search can use.</summary>
@@ -29,7 +27,6 @@ public sealed class CommonNameDecider : IDecider<CommonNameList, CommonNameComma
             CommonNameCommand.Change c => Change(state, Clean(c.Id, c.Name, c.Meanings)),
             CommonNameCommand.Remove c => Remove(state, c.Id),
             CommonNameCommand.Restore c => Restore(state, c.Id),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

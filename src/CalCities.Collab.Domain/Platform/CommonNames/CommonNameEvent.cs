@@ -1,10 +1,8 @@
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>What staff did to the starting list. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record CommonNameEvent
+public closed record CommonNameEvent
 {
-    private CommonNameEvent() { }
-
     [Kind("names.added.v1")]
     public sealed record Added(CommonNameId Id, string Name, ImmutableArray<string> Meanings) : CommonNameEvent;
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>Staff's changes, laid over the <see cref="StartingNames"/>. It holds none of those, so an upgrade can improve them.</summary>
@@ -19,7 +17,6 @@ public sealed record CommonNameList(ImmutableDictionary<CommonNameId, CommonName
         CommonNameEvent.Changed e => this with { Written = Written.SetItem(e.Id, new(e.Name, e.Meanings) { Id = e.Id }) },
         CommonNameEvent.Removed e => this with { RemovedIds = RemovedIds.Add(e.Id) },
         CommonNameEvent.Restored e => this with { RemovedIds = RemovedIds.Remove(e.Id) },
-        _ => throw new UnreachableException($"No fold for {happened.GetType().Name}."),
     };
 
     /// <summary>An entry, also if it is removed.</summary>

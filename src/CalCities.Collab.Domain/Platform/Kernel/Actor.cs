@@ -2,10 +2,8 @@ namespace CalCities.Collab.Kernel;
 
 /// <summary>Who acts, with the profile that the server knows them to have at that moment.</summary>
 [GenerateSerializer]
-public abstract record Actor
+public closed record Actor
 {
-    private Actor() { }
-
     /// <summary>An official, signed in.</summary>
     [GenerateSerializer, Immutable]
     public sealed record Person(MemberId Member, Profile Profile) : Actor;
@@ -29,7 +27,6 @@ public abstract record Actor
         Policy p => new ActorName(p.OnBehalfOf, p.Name),
         Program p => new ActorName(null, p.Name),
         Guest => new ActorName(null, "guest"),
-        _ => throw new System.Diagnostics.UnreachableException($"No name for {GetType().Name}."),
     };
 }
 

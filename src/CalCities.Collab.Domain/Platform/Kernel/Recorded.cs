@@ -11,10 +11,8 @@ public sealed record Recorded<TEvent>(
 
 /// <summary>How a command ended.</summary>
 [GenerateSerializer]
-public abstract record Outcome
+public closed record Outcome
 {
-    private Outcome() { }
-
     /// <summary>It is in the log, durably; the stream stands at this version and the log at this position with it.</summary>
     [GenerateSerializer, Immutable]
     public sealed record Recorded(long Version, long Position) : Outcome;

@@ -26,7 +26,6 @@ public sealed class LedgerDecider : IDecider<LedgerState, LedgerCommand, LedgerE
     {
         LedgerEvent.KeyMade => state,
         LedgerEvent.Entered e => new(e.Row.Number, e.Range.UpTo),
-        _ => throw new UnreachableException($"No fold of {recorded.Event.GetType().Name}."),
     };
 }
 

@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Ledger;
 
 /// <summary>Everything that can have happened in the ledger. Kinds are added, never changed.</summary>
-public abstract record LedgerEvent
+public closed record LedgerEvent
 {
-    private LedgerEvent() { }
-
     /// <summary>The ledger began, or the hub was restored from a backup, which holds no private key.</summary>
     [Kind("ledger.key-made.v1")]
     public sealed record KeyMade(string Key) : LedgerEvent;

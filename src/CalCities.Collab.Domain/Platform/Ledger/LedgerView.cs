@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Ledger;
 
 /// <summary>The ledger's entries and their tree. Keys: every verifier key that it has had, the current one last.</summary>
@@ -15,7 +13,6 @@ public sealed record LedgerView(ImmutableList<LedgerRow> Rows, MerkleTree Tree, 
         LedgerEvent.KeyMade e => view with { Keys = view.Keys.Add(e.Key) },
         LedgerEvent.Entered { Row: var row } =>
             view with { Rows = view.Rows.Add(row), Tree = view.Tree.With(Convert.FromBase64String(row.Leaf)), Head = row.Head },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 
     public LedgerRow? Find(int number) => Rows.ElementAtOrDefault(number - 1);

@@ -7,10 +7,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Members;
 
 /// <summary>Everything that can be asked of a member's account.</summary>
-public abstract record MemberCommand : ICommand
+public closed record MemberCommand : ICommand
 {
-    private MemberCommand() { }
-
     ImmutableArray<StreamId> ICommand.Needs => this is MergeInto { Into.Stream: var into } && into.IsWellFormed() ? [into] : [];
 
     [Kind("members.join")]

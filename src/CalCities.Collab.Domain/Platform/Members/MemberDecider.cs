@@ -4,10 +4,8 @@ using CalCities.Collab.Cities;
 namespace CalCities.Collab.Members;
 
 /// <summary>An account, as deciding needs it.</summary>
-public abstract record Member
+public closed record Member
 {
-    private Member() { }
-
     public sealed record Absent : Member;
 
     public sealed record Joined(MemberId Self, Profile Profile) : Member;
@@ -64,8 +62,6 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Joined m, MemberCommand.Sit c) => Sit(m.Profile, c),
             (Member.Joined { Profile.Body: null }, MemberCommand.Rise) => Decision<MemberEvent>.Accept(),
             (Member.Joined, MemberCommand.Rise) => new MemberEvent.Rose(),
-
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
     public static Member Fold(Member state, Recorded<MemberEvent> recorded) =>
@@ -80,7 +76,8 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Suspended m, MemberEvent.Sits or MemberEvent.Rose) => m with { Profile = After(m.Profile, recorded.Event) },
             (Member.Suspended m, MemberEvent.LeftOffice e) => m with { Departure = Leaving.After(m.Departure, e) },
             (Member.Suspended m, MemberEvent.LeavingUndone or MemberEvent.Merged) => m with { Departure = null },
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
+            (Member.Absent or Member.Suspended, _) =>
+                throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? GetFact(Member state) => state switch
@@ -121,7 +118,9 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
         MemberEvent.Seated e => With(profile, new(e.Group, e.Role) { IsSecretary = profile.SeatIn(e.Group) is { IsSecretary: true } }),
         MemberEvent.SecretarySet e => With(profile, profile.SeatIn(e.Group)! with { IsSecretary = e.IsSecretary }),
         MemberEvent.Unseated e => profile with { Seats = Without(profile, e.Group) },
-        _ => throw new UnreachableException($"{happened.GetType().Name} changes no profile."),
+        MemberEvent.Joined or MemberEvent.Suspended or MemberEvent.Reinstated
+            or MemberEvent.LeftOffice or MemberEvent.LeavingUndone or MemberEvent.Merged =>
+            throw new UnreachableException($"{happened.GetType().Name} changes no profile."),
     };
 
     private static bool FollowsRoster(MemberCommand command) =>

@@ -7,10 +7,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Members;
 
 /// <summary>Everything that can have happened to a member's account. Kinds are added, never changed: the log keeps them for ever.</summary>
-public abstract record MemberEvent
+public closed record MemberEvent
 {
-    private MemberEvent() { }
-
     [Kind("members.joined.v1")]
     public sealed record Joined(string Office, string? City, Duty Duty) : MemberEvent
     {

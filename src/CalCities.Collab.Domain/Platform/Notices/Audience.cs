@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Notices;
 
 /// <summary>A set of members, worked out as of the event that names it.</summary>
-public abstract record Audience
+public closed record Audience
 {
-    private Audience() { }
-
     public static Audience Nobody { get; } = new Listed([]);
 
     public bool IsNobody => this is Listed { Entries.IsEmpty: true };

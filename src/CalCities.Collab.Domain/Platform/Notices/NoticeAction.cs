@@ -3,10 +3,8 @@ using CalCities.Collab.Following;
 namespace CalCities.Collab.Notices;
 
 /// <summary>What a notice rule asks of the inbox. An event's actions are carried out in order.</summary>
-public abstract record NoticeAction
+public closed record NoticeAction
 {
-    private NoticeAction() { }
-
     /// <summary>For an action that makes way for a newer type of notice: it is skipped for events from before that type began.</summary>
     public NoticeType? OnlyWith { get; init; }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Notices;
 using Dapper;
 
@@ -35,7 +34,6 @@ internal sealed class NoticeSql(object values)
         Audience.Union both => Combine(both.Left, "union", both.Right),
         Audience.Difference both => Combine(both.Left, "except", both.Right),
         Audience.Intersection both => Combine(both.Left, "intersect", both.Right),
-        _ => throw new UnreachableException($"No query for {audience.GetType().Name}."),
     };
 
     private string Combine(Audience left, string operation, Audience right) =>

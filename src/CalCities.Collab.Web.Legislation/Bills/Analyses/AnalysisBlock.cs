@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Bills.Analyses;
 
 /// <summary>What the text of an analysis is made of, in its order.</summary>
-public abstract record AnalysisBlock
+public closed record AnalysisBlock
 {
-    private AnalysisBlock() { }
-
     public sealed record Heading(string Text, int Level) : AnalysisBlock;
 
     /// <summary>In a list, Sign is its number or bullet, and Level counts from 0.</summary>

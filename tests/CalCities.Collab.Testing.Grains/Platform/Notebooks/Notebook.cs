@@ -8,10 +8,8 @@ public readonly record struct NotebookId(string Value) : IAggregateId<NotebookCo
     public StreamId Stream => new("notebook", Value);
 }
 
-public abstract record NotebookCommand : ICommand
+public closed record NotebookCommand : ICommand
 {
-    private NotebookCommand() { }
-
     [Kind("notebooks.write")]
     public sealed record Write(params ImmutableArray<string> Lines) : NotebookCommand;
 
@@ -27,10 +25,8 @@ public abstract record NotebookCommand : ICommand
     public sealed record Promise(string Line, DateTimeOffset? At) : NotebookCommand;
 }
 
-public abstract record NotebookEvent
+public closed record NotebookEvent
 {
-    private NotebookEvent() { }
-
     [Kind("notebooks.wrote.v1")]
     public sealed record Wrote(string Line) : NotebookEvent;
 

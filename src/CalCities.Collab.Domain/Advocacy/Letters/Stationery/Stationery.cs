@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Cities;
 
 namespace CalCities.Collab.Letters;
@@ -17,7 +16,6 @@ public sealed record Stationery(CityId Owner, string Picture, string Address) : 
     {
         StationeryEvent.PictureSet e => view with { Owner = new(recorded.Stream.Key), Picture = e.Picture },
         StationeryEvent.AddressSet e => view with { Owner = new(recorded.Stream.Key), Address = e.Address },
-        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 }
 

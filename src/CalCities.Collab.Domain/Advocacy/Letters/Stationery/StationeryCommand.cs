@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Letters;
 
 /// <summary>Everything that can be asked of stationery. Letters that are finished keep what they have.</summary>
-public abstract record StationeryCommand : ICommand
+public closed record StationeryCommand : ICommand
 {
-    private StationeryCommand() { }
-
     /// <summary>The hash of an uploaded letterhead; empty to remove it.</summary>
     [Kind("stationery.set-picture")]
     public sealed record SetPicture(string Picture) : StationeryCommand;

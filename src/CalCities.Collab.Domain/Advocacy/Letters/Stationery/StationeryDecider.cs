@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Letters;
@@ -21,7 +20,6 @@ public sealed class StationeryDecider : IDecider<Stationery, StationeryCommand, 
         {
             StationeryCommand.SetPicture c => SetPicture(state, c.Picture ?? "", by),
             StationeryCommand.SetAddress c => SetAddress(state, LetterHeading.Tidy(c.Address), by),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

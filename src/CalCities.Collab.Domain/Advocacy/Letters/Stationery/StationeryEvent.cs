@@ -1,10 +1,8 @@
 namespace CalCities.Collab.Letters;
 
 /// <summary>Everything that can have happened to stationery. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record StationeryEvent
+public closed record StationeryEvent
 {
-    private StationeryEvent() { }
-
     [Kind("stationery.picture-set.v1")]
     public sealed record PictureSet(string Picture, Byline By) : StationeryEvent, ISigned;
 

@@ -5,7 +5,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     /// <summary>Any member takes an item out of the consent calendar; it comes up right after it.</summary>
     [Kind("meetings.pull-item")]

@@ -10,7 +10,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
     [Kind("meetings.item-pulled.v1")]
     public sealed record ItemPulled(int Item, MemberId Seat) : MeetingEvent;

@@ -5,7 +5,7 @@ using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     [Kind("meetings.schedule")]
     public sealed record Schedule(GroupId Group, string Title, bool IsSpecial, DateTimeOffset Starts, Place Place) : MeetingCommand;

@@ -4,7 +4,7 @@ using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
     /// <summary>NoticeHours: how long before the start the body's rule wants the agenda posted.</summary>
     [Kind("meetings.scheduled.v1")]

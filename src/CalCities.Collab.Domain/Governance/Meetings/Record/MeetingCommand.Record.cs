@@ -5,7 +5,7 @@ using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     /// <summary>Takes back one's own last step, while nobody has acted on it. Line: the version of its first event.</summary>
     [Kind("meetings.undo")]

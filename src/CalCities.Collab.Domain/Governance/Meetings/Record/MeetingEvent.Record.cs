@@ -7,7 +7,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
     [Kind("meetings.correction-proposed.v1")]
     public sealed record CorrectionProposed(ProposedCorrection Proposal, string What) : MeetingEvent;

@@ -15,20 +15,16 @@ public readonly record struct CalendarId(string Value)
 }
 
 /// <summary>Everything that can be asked of the calendar.</summary>
-public abstract record LegislativeCalendarCommand : ICommand
+public closed record LegislativeCalendarCommand : ICommand
 {
-    private LegislativeCalendarCommand() { }
-
     /// <summary>Replaces a year's dates. Shown is the <see cref="LegislativeCalendar.Revision"/> that the sender began from.</summary>
     [Kind("calendar.set-year")]
     public sealed record SetYear(int Year, ImmutableArray<CalendarEntry> Entries, long Shown) : LegislativeCalendarCommand;
 }
 
 /// <summary>Everything that can have happened to the calendar. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record LegislativeCalendarEvent
+public closed record LegislativeCalendarEvent
 {
-    private LegislativeCalendarEvent() { }
-
     [Kind("calendar.year-set.v1")]
     public sealed record YearSet(int Year, ImmutableArray<CalendarEntry> Entries) : LegislativeCalendarEvent;
 }

@@ -26,7 +26,9 @@ public sealed partial class BillDecider
             BillCommand.Describe c => Describe(state, c, by),
             BillCommand.AddVersion c => AddVersion(state, c, by, context),
             BillCommand.Note c => Note(state, c, by, context),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+            BillCommand.Observe or BillCommand.EndSession or BillCommand.CheckDeadlines
+                or BillCommand.RuleOnRewrite or BillCommand.TakeOver =>
+                throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
         };
     }
 

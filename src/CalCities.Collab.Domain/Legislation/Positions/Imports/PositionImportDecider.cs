@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 
 namespace CalCities.Collab.Positions;
@@ -22,7 +21,6 @@ public sealed class PositionImportDecider : IDecider<PositionImports, PositionIm
         {
             PositionImportCommand.Apply c => Apply(state, c, by),
             PositionImportCommand.Undo c => Undo(state, c, by),
-            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }
 

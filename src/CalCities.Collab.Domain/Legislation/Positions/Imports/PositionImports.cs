@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace CalCities.Collab.Positions;
 
 /// <summary>The league's imports of positions. There is one such stream.</summary>
@@ -16,10 +14,8 @@ public readonly record struct PositionImportsId(string Value)
 }
 
 /// <summary>Everything that can be asked of the imports of positions.</summary>
-public abstract record PositionImportCommand : ICommand
+public closed record PositionImportCommand : ICommand
 {
-    private PositionImportCommand() { }
-
     /// <summary>Records a whole file at once. The hub's rules then take each row to its bill.</summary>
     [Kind("spreadsheets.apply")]
     public sealed record Apply(string Id, ImmutableArray<ImportedRow> Rows) : PositionImportCommand;
@@ -30,10 +26,8 @@ public abstract record PositionImportCommand : ICommand
 }
 
 /// <summary>Everything that can have happened to imports. Kinds are added, never changed: the log keeps them forever.</summary>
-public abstract record PositionImportEvent
+public closed record PositionImportEvent
 {
-    private PositionImportEvent() { }
-
     [Kind("spreadsheets.applied.v1")]
     public sealed record Applied(string Id, ImmutableArray<ImportedRow> Rows, Byline By) : PositionImportEvent;
 
@@ -61,7 +55,6 @@ public sealed record PositionImports(ImmutableArray<PositionImport> Recent) : IV
     {
         PositionImportEvent.Applied e => new([new(e.Id, e.Rows, e.By, recorded.Time, IsUndone: false), .. view.Recent.Take(MaxRecent - 1)]),
         PositionImportEvent.Undone e => new([.. view.Recent.Select(one => one.Id == e.Id ? one with { IsUndone = true } : one)]),
-        _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
     public PositionImport? Find(string id) => Recent.FirstOrDefault(import => import.Id == id);

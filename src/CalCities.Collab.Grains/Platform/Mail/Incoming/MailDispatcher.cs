@@ -5,10 +5,8 @@ using MimeKit;
 namespace CalCities.Collab.Mail;
 
 /// <summary>What became of an incoming email.</summary>
-public abstract record MailOutcome
+public closed record MailOutcome
 {
-    private MailOutcome() { }
-
     /// <summary>It had its effect, was answered, or needed neither.</summary>
     public sealed record Done : MailOutcome
     {

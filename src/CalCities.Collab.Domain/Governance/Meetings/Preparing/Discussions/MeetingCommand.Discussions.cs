@@ -3,7 +3,7 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     /// <summary>Makes one of the group's discussions the item's. Replaces is the one that its sender saw, or null for none.</summary>
     [Kind("meetings.set-discussion")]

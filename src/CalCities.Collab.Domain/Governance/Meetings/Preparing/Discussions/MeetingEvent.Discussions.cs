@@ -2,7 +2,7 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
     /// <summary>From now on this is the item's discussion. Null leaves it without one.</summary>
     [Kind("meetings.discussion-set.v1")]

@@ -45,19 +45,15 @@ public sealed record LetterheadFact(Letterhead Text) : Fact
     internal static Letterhead? In(DecisionContext context) => context.GetFact<LetterheadFact>(LetterheadId.League.Stream)?.Text;
 }
 
-public abstract record LetterheadCommand : ICommand
+public closed record LetterheadCommand : ICommand
 {
-    private LetterheadCommand() { }
-
     /// <summary>Agendas that are posted, and meetings whose roll is open, keep the words that they have.</summary>
     [Kind("letterhead.change")]
     public sealed record Change(string League, string OpenMeetings, string Comment, string Accommodations) : LetterheadCommand;
 }
 
-public abstract record LetterheadEvent
+public closed record LetterheadEvent
 {
-    private LetterheadEvent() { }
-
     [Kind("letterhead.changed.v1")]
     public sealed record Changed(Letterhead To) : LetterheadEvent;
 }

@@ -1,6 +1,6 @@
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     /// <summary>The hub sends it once two people have erased a file.</summary>
     [Kind("meetings.drop-erased-file")]

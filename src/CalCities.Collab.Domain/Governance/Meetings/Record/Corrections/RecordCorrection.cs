@@ -5,10 +5,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings.Record;
 
 /// <summary>What is true, where the record says otherwise. A line names a step of the <see cref="Journal"/>.</summary>
-public abstract record RecordCorrection
+public closed record RecordCorrection
 {
-    private RecordCorrection() { }
-
     /// <summary>Nobody attended in this seat.</summary>
     [Kind("facts.absent")]
     public sealed record Absent(MemberId Seat) : RecordCorrection;

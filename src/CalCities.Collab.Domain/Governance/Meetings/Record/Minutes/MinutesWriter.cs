@@ -165,7 +165,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         LateRecordConfirmed e => Line($"{e.By.DisplayName} confirmed the record that {e.Clerk.DisplayName} entered from paper. "
             + $"The meeting ended on {California.DateAndTime(e.Ended)}"),
         ApprovalUndone => Line("The vote that approved the minutes stands no more: they are a draft again"),
-        _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is written nowhere."),
+        LineCorrected => throw new UnreachableException("A correction changes its own line, and adds none."),
     };
 
     private RecordLine[] Line(string text, int? vote = null)

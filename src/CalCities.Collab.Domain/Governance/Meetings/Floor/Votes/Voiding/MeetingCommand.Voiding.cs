@@ -1,6 +1,6 @@
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingCommand
+public closed partial record MeetingCommand
 {
     /// <summary>A second person agrees, by their own press, to void the vote as proposed. That voids it.</summary>
     [Kind("meetings.agree-to-void")]

@@ -1,6 +1,6 @@
 namespace CalCities.Collab.Meetings;
 
-public abstract partial record MeetingEvent
+public closed partial record MeetingEvent
 {
     /// <summary>Someone who has seen the count asks to void the vote. It goes on, or stands, until a second person agrees.</summary>
     [Kind("meetings.void-proposed.v1")]
