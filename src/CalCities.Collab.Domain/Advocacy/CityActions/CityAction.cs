@@ -61,7 +61,10 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
         foreach (var call in calls)
         {
             var action = New(CityActionKind.Call, call.City!.Value, call.At, call.Own) with { Legislators = [call.Legislator] };
-            yield return new(action, call.FirstAt, call.At);
+            // Her response keeps the time of a later call that she took back, so her last call stands for it.
+            var response = call == calls[^1] ? alert.Answers.GetValueOrDefault(member.Value) : null;
+            var at = response is { Done: AlertAnswer.Called, Own: null } ? response.At : call.At;
+            yield return new(action, call.FirstAt, at);
         }
 
         if (alert.Answers.GetValueOrDefault(member.Value) is not { City: { } city } answer)

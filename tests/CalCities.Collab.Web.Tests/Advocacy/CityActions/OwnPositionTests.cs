@@ -89,6 +89,22 @@ public sealed class OwnPositionTests : HearingMailHost
     }
 
     [Fact]
+    public async Task Such_a_call_still_counts_for_neither_when_she_takes_back_a_later_one()
+    {
+        await Record(Position.Support);
+        var asked = new AskedMember(mayor, "") { Calls = [new(new("4"), Legislator), new(new("5"), "Another")] };
+        await Do(Staff, AlertId.Of(bill), CallTo(isCall: true, mayor) with { Members = [asked] });
+        await AnswerWithoutPosition(new AlertCommand.ReportCall(1, new("4"), Heard.Undecided, ""));
+        Clock.Later += TimeSpan.FromMinutes(1);
+        await AnswerWithoutPosition(new AlertCommand.ReportCall(1, new("5"), Heard.Undecided, ""));
+
+        await Do(mayor, AlertId.Of(bill), new AlertCommand.TakeBackCall(1, new("5")));
+
+        await CaughtUp();
+        Assert.Contains("\"cityPosition\":\"Unknown\"", await AskApi(Staff, $"alerts/{bill}"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_letter_that_was_stored_without_her_citys_position_counts_for_the_one_that_it_had_then()
     {
         await Record(Position.Support);
@@ -216,7 +232,7 @@ public sealed class OwnPositionTests : HearingMailHost
     {
         var by = new Actor.Person(mayor, (await Presence.ProfileOf(Host.Grains, mayor))!);
         var alerts = Host.Grains.GetGrain<IAlertGrain>(AlertId.Of(bill).Stream.Key);
-        Assert.IsType<Outcome.Recorded>(await alerts.Execute(new("early"), answer, by, []));
+        Assert.IsType<Outcome.Recorded>(await alerts.Execute(new($"early-{Guid.NewGuid():N}"), answer, by, []));
         await CaughtUp();
     }
 
