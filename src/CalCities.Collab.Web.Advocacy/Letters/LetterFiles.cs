@@ -43,7 +43,7 @@ public static class LetterFiles
             await audit.Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the letters on {measure}.");
             http.Response.ContentType = "application/zip";
             http.Response.Headers.ContentDisposition = $"attachment; filename=\"letters-{bill}.zip\"";
-            await using var held = new HeldBack(http.Response.Body);
+            await using var held = new HeldBackStream(http.Response.Body);
             await using (var zip = await ZipArchive.CreateAsync(held, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, http.RequestAborted))
             {
                 await Write(zip, "letters.csv", Table(sent, app.Services.GetRequiredService<Demonstration>()), http.RequestAborted);

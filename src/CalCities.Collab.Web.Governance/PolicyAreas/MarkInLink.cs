@@ -14,7 +14,7 @@ public sealed record MarkInLink(GroupId Area, BillMark Mark)
     public static BillId BillOf(string text) => new(text.Split(Separator)[0]);
 
     /// <summary>The marks in a list with commas. It skips bills that have none.</summary>
-    public static List<MarkInLink> Parse(string? list)
+    public static IReadOnlyList<MarkInLink> Parse(string? list)
     {
         List<MarkInLink> marks = [];
         foreach (var text in (list ?? "").Split(','))

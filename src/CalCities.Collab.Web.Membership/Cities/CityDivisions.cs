@@ -3,7 +3,7 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Cities;
 
 /// <summary>The name of each city's regional division, by the city's name.</summary>
-public sealed class CityDivisions(Dictionary<string, string> byCity)
+public sealed class CityDivisions(IReadOnlyDictionary<string, string> byCity)
 {
     public const string None = "No division";
 

@@ -9,7 +9,8 @@ public sealed class GroupMatcher(ImmutableArray<GroupRow> groups)
         groups.SelectMany(one => KindsOf(one.Kind).Select(kind => ($"{one.Name} {kind}", one))),
         groups.Select(one => (one.Group.Value, one)));
 
-    public Dictionary<string, GroupRow> BySlug { get; } = groups.ToDictionary(one => one.Group.Value, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, GroupRow> BySlug { get; } =
+        groups.ToDictionary(one => one.Group.Value, StringComparer.Ordinal);
 
     public GroupRow? Sure(string typed) => BySlug.GetValueOrDefault(typed) ?? matcher.Sure(typed);
 

@@ -15,14 +15,14 @@ public static class JoinOffer
     }
 
     /// <summary>Those of these groups in which the viewer has no seat, and that she can join or ask to join.</summary>
-    public static async Task<List<GroupRow>> NewTo(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer)
+    public static async Task<IReadOnlyList<GroupRow>> NewTo(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer)
     {
         var asked = await AskEach(grains, groups.Where(row => viewer.Profile.RoleIn(row.Group) is null), viewer);
         return [.. asked.Where(one => one.Refusal is null || one.Refusal == GroupRefusals.NeedsApproval).Select(one => one.Row)];
     }
 
     /// <summary>Those of these groups that the viewer can join or has joined.</summary>
-    public static async Task<List<GroupRow>> OpenTo(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer) =>
+    public static async Task<IReadOnlyList<GroupRow>> OpenTo(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer) =>
         [.. (await AskEach(grains, groups, viewer)).Where(one => one.Refusal is null).Select(one => one.Row)];
 
     private static Task<(GroupRow Row, Refusal? Refusal)[]> AskEach(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer) =>

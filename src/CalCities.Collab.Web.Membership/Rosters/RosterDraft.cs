@@ -47,7 +47,7 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
         };
 
     /// <summary>Those that were given with this <see cref="Sheet"/>.</summary>
-    public static Dictionary<string, string> AnswersFor(string sheet, IReadOnlyDictionary<string, string> answers) => answers
+    public static IReadOnlyDictionary<string, string> AnswersFor(string sheet, IReadOnlyDictionary<string, string> answers) => answers
         .Where(answer => answer.Key.StartsWith(PrefixOf(sheet), StringComparison.Ordinal))
         .ToDictionary(answer => answer.Key[PrefixOf(sheet).Length..], answer => answer.Value, StringComparer.Ordinal);
 

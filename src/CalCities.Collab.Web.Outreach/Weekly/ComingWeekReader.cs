@@ -56,7 +56,7 @@ public sealed class ComingWeekReader(
         return [.. rows.Select(row => ItemOf(row, positions, chosen is null ? MaxBills : MaxBillsAskedFor, now))];
     }
 
-    private static WeekItem ItemOf(HearingRow row, Dictionary<BillId, string> positions, int most, DateTimeOffset now)
+    private static WeekItem ItemOf(HearingRow row, IReadOnlyDictionary<BillId, string> positions, int most, DateTimeOffset now)
     {
         List<string> lines = [HearingWords.Details(row, now), .. row.Bills.Take(most).Select(Line)];
         if (row.Bills.Length > most)

@@ -12,7 +12,7 @@ public sealed record Block<T>(int Number, ImmutableArray<T> Rows)
 public static class Blocks
 {
     /// <summary>The first blocks, as many as hold so many rows.</summary>
-    public static List<Block<T>> Holding<T>(this IEnumerable<Block<T>> blocks, int rows)
+    public static IReadOnlyList<Block<T>> Holding<T>(this IEnumerable<Block<T>> blocks, int rows)
     {
         List<Block<T>> first = [];
         foreach (var block in blocks)

@@ -14,7 +14,7 @@ internal sealed class RecordZip(ZipArchive zip, DateTimeOffset made, Cancellatio
     /// <summary>If filling fails, the ZIP gets no directory, so nobody takes a part for the whole.</summary>
     public static async Task Write(Stream to, DateTimeOffset made, Func<RecordZip, Task> fill, CancellationToken cancel)
     {
-        await using var held = new HeldBack(to);
+        await using var held = new HeldBackStream(to);
         var zip = await ZipArchive.CreateAsync(held, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, cancel);
         await fill(new(zip, made, cancel));
         await zip.DisposeAsync();

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Preparing;
 
 namespace CalCities.Collab.StoredFiles;

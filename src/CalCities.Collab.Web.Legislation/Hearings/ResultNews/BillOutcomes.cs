@@ -8,7 +8,7 @@ public static class BillOutcomes
     private static readonly Memo<BillView, IReadOnlyDictionary<HearingId, HearingOutcome>> Official = new();
 
     /// <param name="rows">Hearings that each hold this bill alone.</param>
-    public static Dictionary<HearingId, HearingOutcome> Of(BillView bill, IEnumerable<HearingRow> rows)
+    public static IReadOnlyDictionary<HearingId, HearingOutcome> Of(BillView bill, IEnumerable<HearingRow> rows)
     {
         var all = Official.Get(bill, OfRecords).ToDictionary();
         foreach (var row in rows)
@@ -21,7 +21,7 @@ public static class BillOutcomes
         return all;
     }
 
-    private static Dictionary<HearingId, HearingOutcome> OfRecords(BillView bill) =>
+    private static IReadOnlyDictionary<HearingId, HearingOutcome> OfRecords(BillView bill) =>
         (from record in OfficialRecords.Of(bill)
          let outcome = Outcomes.Of([], record)
          where outcome?.IsSettled() is true

@@ -34,7 +34,7 @@ internal static class WeekPaper
             });
     }
 
-    private static Paper Of(HearingWeek week, string scope, Dictionary<BillId, string> positions, DateTimeOffset now)
+    private static Paper Of(HearingWeek week, string scope, IReadOnlyDictionary<BillId, string> positions, DateTimeOffset now)
     {
         List<PaperPart> parts = [PaperPart.Plain($"As of {California.Appointment(now)}. Positions are the league’s.")];
         if (week.Hearings.IsEmpty)

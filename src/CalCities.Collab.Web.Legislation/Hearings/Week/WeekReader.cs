@@ -17,7 +17,8 @@ public sealed class WeekReader(HearingBills bills, HearingQueries hearings, Live
     }
 
     /// <summary>The league's positions in words, for what can't show a live chip. A bill without one is left out.</summary>
-    public async Task<Dictionary<BillId, string>> Positions(IEnumerable<HearingRow> rows, Viewer viewer, CancellationToken cancel)
+    public async Task<IReadOnlyDictionary<BillId, string>> Positions(
+        IEnumerable<HearingRow> rows, Viewer viewer, CancellationToken cancel)
     {
         Dictionary<BillId, string> positions = [];
         foreach (var bill in rows.SelectMany(row => row.Bills).Where(bill => bill.ByLeague).Select(bill => bill.Bill).Distinct())

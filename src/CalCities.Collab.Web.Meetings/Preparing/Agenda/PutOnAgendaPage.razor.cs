@@ -253,5 +253,5 @@ public sealed partial class PutOnAgendaPage
         sending.Send(command, (id, sent) => Execute(meeting, id, sent), "");
 
     /// <summary>One press, and the marks that its bills had in the review before it tracked them.</summary>
-    private sealed record Attempt(MeetingId Meeting, string Press, List<MarkInLink> MarksBefore);
+    private sealed record Attempt(MeetingId Meeting, string Press, IReadOnlyList<MarkInLink> MarksBefore);
 }

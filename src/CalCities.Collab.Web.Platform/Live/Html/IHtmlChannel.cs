@@ -17,7 +17,7 @@ public interface IHtmlChannel
 
 /// <param name="IsWhole">Whether parts that it lacks are to be removed.</param>
 /// <param name="Parts">The HTML of elements, by their ids; null removes one. A list drops the rows that its Order lacks.</param>
-public sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts)
+public sealed record HtmlPatch(bool IsWhole, IReadOnlyDictionary<string, string?> Parts)
 {
     public static readonly JsonSerializerOptions Json =
         new(JsonSerializerDefaults.Web) { Encoder = Kinds.Json.Encoder, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };

@@ -91,7 +91,8 @@ internal sealed class Broadcast<TView, TEvent, TAudience>(ISpectatorView<TView, 
             if (spectatorView.OwnPart(who, view, now) is not { } part || part.Shows.Equals(watcher.OwnShows))
                 continue;
             watcher.OwnShows = part.Shows;
-            watcher.Send(new(IsWhole: false, new(StringComparer.Ordinal) { [part.Id] = await renderer.Render(part) }));
+            var html = await renderer.Render(part);
+            watcher.Send(new(IsWhole: false, new Dictionary<string, string?>(StringComparer.Ordinal) { [part.Id] = html }));
         }
 
         return sent;

@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Meetings;

@@ -1,7 +1,6 @@
 using System.Text;
 using AngleSharp.Dom;
 using CalCities.Collab.Front;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -3,7 +3,6 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Front;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;

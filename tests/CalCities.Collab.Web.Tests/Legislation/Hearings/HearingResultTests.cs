@@ -6,7 +6,6 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 

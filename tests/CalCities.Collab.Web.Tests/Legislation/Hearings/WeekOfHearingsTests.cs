@@ -4,7 +4,6 @@ using System.Xml.Linq;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Front;

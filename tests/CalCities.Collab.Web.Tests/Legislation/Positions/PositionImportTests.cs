@@ -6,7 +6,6 @@ using CalCities.Collab.Changes;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;

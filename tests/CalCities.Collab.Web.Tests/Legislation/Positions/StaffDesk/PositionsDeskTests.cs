@@ -3,7 +3,6 @@ using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Contributions;
-using CalCities.Collab.Desks;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Testing;

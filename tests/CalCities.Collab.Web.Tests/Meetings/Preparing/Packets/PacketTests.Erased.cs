@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Api;
-using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;

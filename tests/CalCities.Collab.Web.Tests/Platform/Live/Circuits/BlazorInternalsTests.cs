@@ -41,7 +41,7 @@ public sealed class BlazorInternalsTests
         using var runtime = new Runtime(isGone);
         var channel = new CircuitChannel(runtime);
 
-        channel.Send(new(IsWhole: true, new(StringComparer.Ordinal) { ["row"] = "Davis" }));
+        channel.Send(new(IsWhole: true, new Dictionary<string, string?>(StringComparer.Ordinal) { ["row"] = "Davis" }));
 
         Assert.Equal([(isGone, $$$"""patchRows.{{{channel.Id}}} [{"isWhole":true,"parts":{"row":"Davis"}}]""")], runtime.Calls);
     }

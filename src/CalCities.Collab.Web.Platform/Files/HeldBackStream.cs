@@ -1,7 +1,7 @@
 namespace CalCities.Collab.Files;
 
 /// <summary>Holds what is written at once until the next asynchronous write: a ZIP's entry writes its last bytes so when it ends, and the server takes nothing that would block.</summary>
-public sealed class HeldBack(Stream to) : Stream
+public sealed class HeldBackStream(Stream to) : Stream
 {
     private readonly MemoryStream held = new();
 
