@@ -111,7 +111,10 @@ public sealed partial class PublicGroupPage
             if (hindrance is null || hindrance == GroupRefusals.NeedsApproval)
                 joinable = (await Topics.Read(id, Viewer)).View;
             if (hindrance == GroupRefusals.OtherDivision || hindrance == GroupRefusals.OtherOffice)
-                instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
+            {
+                var others = await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer);
+                instead = others.Count > 0 ? others[0] : null;
+            }
         }
 
         next = PublicMeeting.Coming(await Meetings.Current(Http.RequestAborted), Now).FirstOrDefault(meeting => meeting.Group == id);
