@@ -8,11 +8,16 @@ public static class PageLibraries
     /// <summary>The program references every library, so none of them can reference it.</summary>
     public static Assembly Program { get; } = Assembly.Load("CalCities.Collab.Web");
 
-    /// <summary>The libraries, without the program.</summary>
-    public static ImmutableArray<Assembly> All { get; } = [.. Program.GetReferencedAssemblies().Where(IsLibrary).Select(Assembly.Load)];
+    /// <summary>The libraries, by name, without the program.</summary>
+    public static ImmutableArray<Assembly> All { get; } =
+    [
+        .. from library in Program.GetReferencedAssemblies().OrderBy(library => library.Name, StringComparer.Ordinal)
+           where IsLibrary(library)
+           select Assembly.Load(library),
+    ];
 
-    /// <summary>The types of the libraries and the program.</summary>
-    public static ImmutableArray<Type> Types { get; } = [.. All.Append(Program).SelectMany(assembly => assembly.GetTypes())];
+    /// <summary>The program's types, then the libraries'. To-dos without a deadline keep this order.</summary>
+    public static ImmutableArray<Type> Types { get; } = [.. All.Prepend(Program).SelectMany(assembly => assembly.GetTypes())];
 
     /// <summary>Who may send each command, and open each address.</summary>
     public static RightsTable Rights { get; } = new([typeof(ICommand).Assembly, .. All, Program]);
