@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Search;
 
@@ -20,7 +19,6 @@ public sealed class AreaRulesDecider : IDecider<AreaRulesView, AreaRulesCommand,
         AreaRulesCommand.Set c => Set(state, c, context),
         AreaRulesCommand.EndLeads c => EndLeads(state, c.Member, context),
         AreaRulesCommand.RestoreLeads c => RestoreLeads(state, c.Member, context),
-        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
     };
 
     public static AreaRulesView Fold(AreaRulesView state, Recorded<AreaRulesEvent> recorded) => AreaRulesView.Fold(state, recorded);
