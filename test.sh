@@ -69,8 +69,13 @@ source tests/scripts/report.sh
 
 # classes PROJECT: the runner's arguments that choose the area's test classes.
 classes() {
-  local tests=tests/CalCities.Collab.$1.Tests   # in Domain and Grains, Meetings is within Governance
-  grep -rhoE '^(\[\w+\] )?public [a-z ]*class \w+' "$tests/$area" "$tests/Governance/$area" 2>/dev/null | sed 's/.* /-class *./' | sort -u
+  local tests=tests/CalCities.Collab.$1.Tests
+  local folders=("$tests/$area")
+  case $area in   # only the Web tests have these as two folders
+    Governance | Meetings) folders=("$tests/Governance" "$tests/Meetings") ;;
+    App) folders+=("$tests/Demo") ;;
+  esac
+  grep -rhoE '^(\[\w+\] )?public [a-z ]*class \w+' "${folders[@]}" 2>/dev/null | sed 's/.* /-class *./' | sort -u
 }
 
 chosen=()
