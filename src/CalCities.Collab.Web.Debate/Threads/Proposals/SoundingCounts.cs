@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace CalCities.Collab.Threads.Proposals;
 
 /// <summary>How many gave each answer to a proposed motion's present version, and how many answered only an earlier one.</summary>
@@ -5,6 +7,8 @@ public sealed record SoundingCounts(int Can, int OnlyWithChange, int Cannot, int
 {
     private static readonly Memo<int, SoundingCounts> Known = new();
 
+    /// <summary>The API sends this record, without the total.</summary>
+    [JsonIgnore]
     public int Total => Can + OnlyWithChange + Cannot;
 
     /// <summary>"Yes 3, Needs a change 0, No 2"</summary>
