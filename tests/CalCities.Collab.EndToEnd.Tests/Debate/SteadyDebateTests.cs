@@ -25,8 +25,7 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
           const action = control.dataset.press?.replace(/^(un|set-|clear-)/, '').replace(/^(agree \S+).*/, '$1');
           return `${part?.id || part?.className}: ${action ?? control.dataset.local ?? control.textContent.trim().replace(/\d/g, '')}`;
         };
-        // Her own Agree can take "1 agreed with an earlier version" away.
-        const targets = ':is(.debate, .in-meeting) :is(button, summary):not(.arrivals, [data-key=count-history])';
+        const targets = ':is(.debate, .in-meeting) :is(button, summary):not(.arrivals)';
         window.aim = () => [...document.querySelectorAll(targets)].flatMap(control => {
           const { left, top, width, height } = control.getBoundingClientRect(), [x, y] = [left + width / 2, top + height / 2];
           return height > 8 && control.contains(document.elementFromPoint(x, y)) ? [`${x}|${y}|${nameOf(control)}`] : [];
