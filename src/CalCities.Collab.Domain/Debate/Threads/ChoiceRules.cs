@@ -33,6 +33,7 @@ internal static class ChoiceRules
         ThreadCommand.Agree c => $"post-{c.Id}",
         ThreadCommand.TakeBackAgreement c => $"post-{c.Id}",
         ThreadCommand.Sound c => $"{GroupQuestion.Motion(c.Proposal)}",
+        ThreadCommand.Pick c => $"{GroupQuestion.Poll(c.Poll)}",
         ThreadCommand.AnswerPoll c => $"{GroupQuestion.Poll(c.Poll)}",
         _ => null,
     };

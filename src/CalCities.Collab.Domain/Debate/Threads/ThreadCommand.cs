@@ -27,8 +27,8 @@ public closed record ThreadCommand : ICommand
     };
 
     bool ICommand.NeedsParents =>
-        this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda
-            or AskGroup or RemindGroup or SetReaders or NameCondition;
+        this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or Pick
+            or SendToAgenda or AskGroup or RemindGroup or SetReaders or NameCondition;
 
     bool ICommand.NamesSender => !TakesBack;
 
@@ -38,7 +38,8 @@ public closed record ThreadCommand : ICommand
 
     /// <summary>It only removes something, which a member can always do.</summary>
     internal bool TakesBack => this is Withdraw or TakeBackAgreement or RemoveAttachment or RequestWithholding or FollowMeasure
-        or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true };
+        or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true }
+        or Pick { IsPicked: false };
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
@@ -56,7 +57,8 @@ public closed record ThreadCommand : ICommand
     /// <summary>It tells others something of the matter itself. Keeping order and setting the agenda don't.</summary>
     private bool SpeaksToOthers => this is Post or Edit or Agree or Summarize or Propose or Reword or RestoreProposal
         or SuggestChange or AcceptChange or DeclineChange or Sound { Answer: not null }
-        or OpenPoll or AnswerPoll { Picks.IsDefaultOrEmpty: false } or SetStance { Stance: not Stance.None } or AskGroup or NameCondition;
+        or OpenPoll or AnswerPoll { Picks.IsDefaultOrEmpty: false } or SetStance { Stance: not Stance.None } or AskGroup or NameCondition
+        or Pick { IsPicked: true };
 
     /// <summary>Opens the thread in a group, on a bill or (no bill) on a topic of the group's own.</summary>
     [Kind("threads.open")]
@@ -214,6 +216,10 @@ public closed record ThreadCommand : ICommand
     [Kind("threads.mark-answer")]
     public sealed record MarkAnswer(PostId Question, PostId? Answer) : ThreadCommand;
 
+    /// <summary>Reopens the questions that this post is marked as answering, of those whose answer the sender may mark.</summary>
+    [Kind("threads.unmark-answer")]
+    public sealed record UnmarkAnswer(PostId Answer) : ThreadCommand;
+
     /// <summary>Proposes the wording of a motion, often made from a post. Proposals, their versions and suggestions count from 1.</summary>
     [Kind("threads.propose")]
     public sealed record Propose(PostId? From, MotionWords Words) : ThreadCommand;
@@ -267,6 +273,10 @@ public closed record ThreadCommand : ICommand
         [JsonIgnore]
         public bool IsByEmail { get; init; }
     }
+
+    /// <summary>Picks one choice of a poll, or takes it back. Her other picks stay, if the poll takes several.</summary>
+    [Kind("threads.pick")]
+    public sealed record Pick(int Poll, int Choice, bool IsPicked) : ThreadCommand;
 
     /// <summary>
     /// A member names an amendment that she needs, and so picks it in the thread's poll of conditions. Others join it by answering that.

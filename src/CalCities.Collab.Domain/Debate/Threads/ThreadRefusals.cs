@@ -82,6 +82,8 @@ public static class ThreadRefusals
         new("NotYourQuestion", "Only the person who asked, the chair, the vice chair or league staff can mark the answer.");
     public static readonly Refusal NotAQuestion =
         new("NotAQuestion", "That post is not a question. Only a post with the stance Question can have an answer marked.");
+    public static readonly Refusal AnsweredMeanwhile =
+        new("AnsweredMeanwhile", "Another post was just marked as the answer. To replace it, press More, then Answers a question.");
     public static readonly Refusal AnswersItself = new("AnswersItself", "A question can’t be its own answer. Choose another post.");
 
     public static Refusal CitesUnknownPost(int number) =>

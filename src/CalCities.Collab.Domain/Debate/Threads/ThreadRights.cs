@@ -50,7 +50,7 @@ public sealed class ThreadRights : IRights
     { Never = Apart };
 
     public static readonly Right MarkAnswer = new("open or closed", ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
-        ThreadRefusals.NotYourQuestion, "threads.mark-answer")
+        ThreadRefusals.NotYourQuestion, "threads.mark-answer", "threads.unmark-answer")
     { Never = Apart };
 
     /// <summary>Partners have no part in a group's motions.</summary>
@@ -73,11 +73,11 @@ public sealed class ThreadRights : IRights
     { Never = Apart };
 
     public static readonly Right Sound = new("open, on the matter itself", Voters | ActorKinds.ApiToken, ProposalRefusals.OnlyMembersAnswer,
-        "threads.sound", "threads.answer-poll", "threads.name-condition")
+        "threads.sound", "threads.answer-poll", "threads.pick", "threads.name-condition")
     { Never = Apart | ActorKinds.Staff };
 
     public static readonly Right PickDates = new("open, a poll of dates", Talkers | ActorKinds.ApiToken, ThreadRefusals.NoSeat,
-        "threads.answer-poll")
+        "threads.answer-poll", "threads.pick")
     { Never = Apart };
 
     /// <summary>It makes texts public, so it is the chair's own act and never a program's.</summary>

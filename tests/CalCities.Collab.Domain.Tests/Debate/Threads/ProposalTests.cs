@@ -228,10 +228,11 @@ public sealed class ProposalTests
                       select command.GetType().Name;
         Assert.Equal(
             [
-                "AcceptChange", "Agree", "AnswerPoll", "AskGroup", "DeclineChange", "Edit", "NameCondition", "Open", "OpenPoll", "Post",
-                "Propose", "RestoreProposal", "Reword", "SetStance", "Sound", "SuggestChange", "Summarize",
+                "AcceptChange", "Agree", "AnswerPoll", "AskGroup", "DeclineChange", "Edit", "NameCondition", "Open", "OpenPoll", "Pick",
+                "Post", "Propose", "RestoreProposal", "Reword", "SetStance", "Sound", "SuggestChange", "Summarize",
             ], counted.Order(StringComparer.Ordinal));
         Assert.Null(((ICommand)new Sound(1, 1, null)).Joins(Nothing.Stream, about));
+        Assert.Null(((ICommand)new Pick(1, 0, IsPicked: false)).Joins(Nothing.Stream, about));
     }
 
     [Fact]

@@ -85,6 +85,29 @@ public sealed class StrawPollTests
     }
 
     [Theory]
+    [InlineData(PollKind.SeveralChoices, 0, true, 0, 2)]
+    [InlineData(PollKind.OneChoice, 0, true, 0)]
+    [InlineData(PollKind.SeveralChoices, 2, false)]
+    [InlineData(PollKind.OneChoice, 2, false)]
+    public void A_pick_changes_one_choice_of_the_recorded_answer(PollKind kind, int choice, bool isPicked, params int[] picks)
+    {
+        var answered = Debated.After(Author, OfOne with { Kind = kind }).After(Chair, new AnswerPoll(1, [2]));
+
+        answered.When(new Pick(1, choice, isPicked), Chair).ThenRecorded(new ThreadEvent.PollAnswered(1, Line(Chair), [.. picks]))
+            .When(new Pick(1, choice, isPicked), Chair).ThenNothing();
+    }
+
+    [Fact]
+    public void A_pick_follows_the_rules_of_an_answer()
+    {
+        var asked = Debated.After(Author, OfOne);
+
+        asked.When(new Pick(2, 0, IsPicked: true), Chair).ThenRefused(ProposalRefusals.PollGone);
+        asked.When(new Pick(1, 3, IsPicked: true), Chair).ThenRefused(ProposalRefusals.BadAnswer);
+        asked.When(new Pick(1, 0, IsPicked: true), Staff).ThenRefused(ProposalRefusals.OnlyMembersAnswer);
+    }
+
+    [Theory]
     [InlineData(0, 1)]
     [InlineData(3)]
     [InlineData(-1)]

@@ -99,6 +99,33 @@ public sealed class SummaryAndAnswerTests
     }
 
     [Fact]
+    public void A_press_never_replaces_an_answer_that_its_page_did_not_show()
+    {
+        var answered = Asked.After(Neighbour, new MarkAnswer(Second, Third));
+        var press = new MarkAnswer(Second, First) { Knew = new(0, []) };
+
+        answered.When(press, Chair).ThenRefused(ThreadRefusals.AnsweredMeanwhile);
+        answered.When(press with { Answer = Third }, Chair).ThenNothing();
+        answered.After(Staff, new Withdraw(Third)).When(press, Chair)
+            .ThenRecorded(new ThreadEvent.AnswerMarked(Second, First, Line(Chair)));
+    }
+
+    [Fact]
+    public void Unmarking_an_answer_reopens_only_the_questions_that_the_sender_may_mark()
+    {
+        var other = new PostId("other");
+        var answered = Asked.After(Author, Say(other, "And when?", Stance.Question))
+            .After(Chair, new MarkAnswer(Second, Third)).After(Chair, new MarkAnswer(other, Third));
+
+        answered.When(new UnmarkAnswer(Third), Chair).ThenRecorded(
+            new ThreadEvent.AnswerMarked(other, null, Line(Chair)), new ThreadEvent.AnswerMarked(Second, null, Line(Chair)));
+        answered.When(new UnmarkAnswer(Third), Neighbour).ThenRecorded(new ThreadEvent.AnswerMarked(Second, null, Line(Neighbour)))
+            .When(new UnmarkAnswer(Third), Neighbour).ThenRefused(ThreadRefusals.NotYourQuestion);
+        answered.When(new UnmarkAnswer(First), Chair).ThenNothing();
+        answered.When(new UnmarkAnswer(new PostId("unknown")), Chair).ThenRefused(ThreadRefusals.NoSuchPost);
+    }
+
+    [Fact]
     public void Closing_says_what_came_of_it_and_the_chair_can_correct_that()
     {
         var closed = Posted.When(new Close { Outcome = " We  suport it. " }, Chair)

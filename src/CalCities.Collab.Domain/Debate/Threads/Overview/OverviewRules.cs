@@ -22,7 +22,7 @@ internal static class OverviewRules
     {
         if (book[c.Question] is not { } question)
             return ThreadRefusals.NoSuchPost;
-        if (ThreadRights.MarkAnswer.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, question.Author)) is { } forbidden)
+        if (ValidateMarking(book, question, by) is { } forbidden)
             return forbidden;
         if (!question.IsQuestion)
             return ThreadRefusals.NotAQuestion;
@@ -32,8 +32,34 @@ internal static class OverviewRules
             return gone;
         if (question.Answer == c.Answer)
             return Decision<ThreadEvent>.Accept();
+
+        // A row has its button only while the question is open, so whoever pressed it has not seen the other answer.
+        var hasOtherAnswer = question.Answer is { } marked && Unreadable(book[marked]) is null;
+        if (c is { Knew: not null, Answer: not null } && hasOtherAnswer)
+            return ThreadRefusals.AnsweredMeanwhile;
         return new ThreadEvent.AnswerMarked(c.Question, c.Answer, ThreadDecider.Line(book, by));
     }
+
+    public static Decision<ThreadEvent> UnmarkAnswer(ThreadBook book, ThreadCommand.UnmarkAnswer c, Actor.Person by)
+    {
+        if (book[c.Answer] is null)
+            return ThreadRefusals.NoSuchPost;
+
+        var answered = book.Posts.Where(post => post.Value.Answer == c.Answer).ToList();
+        if (answered.Count == 0)
+            return Decision<ThreadEvent>.Accept();
+
+        var allowed = answered.FindAll(question => ValidateMarking(book, question.Value, by) is null);
+        if (allowed.Count == 0)
+            return ThreadRefusals.NotYourQuestion;
+
+        var line = ThreadDecider.Line(book, by);
+        var questions = allowed.Select(question => question.Key).Order(StringComparer.Ordinal);
+        return Decision<ThreadEvent>.Accept([.. questions.Select(id => new ThreadEvent.AnswerMarked(new PostId(id), null, line))]);
+    }
+
+    private static Refusal? ValidateMarking(ThreadBook book, Entry question, Actor.Person by) =>
+        ThreadRights.MarkAnswer.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, question.Author));
 
     /// <summary>Why nothing can be built on this post, if so.</summary>
     public static Refusal? Unreadable(Entry? post) => post?.State switch

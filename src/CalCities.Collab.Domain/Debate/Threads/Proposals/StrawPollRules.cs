@@ -54,6 +54,18 @@ internal static class StrawPollRules
         return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.Line(book, by), picks) { IsByEmail = c.IsByEmail };
     }
 
+    /// <summary>A pick changes the answer that is recorded by now, so presses that waited in a browser don't undo each other.</summary>
+    public static Decision<ThreadEvent> Pick(ThreadBook book, ThreadCommand.Pick c, Actor.Person by, DecisionContext context)
+    {
+        if (book.Polls.ElementAtOrDefault(c.Poll - 1) is not { } asked)
+            return ProposalRefusals.PollGone;
+
+        var picks = asked.PicksOf(by.Member).Remove(c.Choice);
+        if (c.IsPicked)
+            picks = asked.Poll.Kind == PollKind.OneChoice ? [c.Choice] : picks.Add(c.Choice);
+        return Answer(book, new ThreadCommand.AnswerPoll(c.Poll, picks), by, context);
+    }
+
     public static Decision<ThreadEvent> Set(ThreadBook book, ThreadCommand.SetPoll c, Actor.Person by)
     {
         if (ValidateChanging(book, c.Poll, by) is { } refusal)

@@ -58,7 +58,11 @@ internal static class BallotRules
             return NotOpen(context, c.Seat, context.ToEnterFor(c.Seat));
         if (MayNotVote(context, vote, c.Seat, context.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
-        if (!vote.Entered.Contains(c.Seat))
+        var isEntered = vote.Entered.Contains(c.Seat);
+        var isOwnSeat = vote.TakenOnPaper is null && context.Roll.Find(c.Seat)!.Occupant == context.By.Member;
+        if (isOwnSeat && !isEntered && vote.HasBallot(c.Seat))
+            return EntryRefusals.OwnVoteStays;
+        if (!isEntered)
             return Decision<MeetingEvent>.Accept();
         if (vote.Ballots[c.Seat.Value] != c.Entered)
             return MeetingRefusals.VotedAlready;
