@@ -31,9 +31,10 @@ internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsHer
 
 /// <summary>What one person sees of one meeting. <see cref="MeetingPage"/> passes it each new view, and draws it.</summary>
 /// <param name="changed">Draws the page after a press.</param>
-internal sealed class MeetingModel(
-    MeetingId meeting, Func<CommandId, MeetingCommand, Task<Outcome>> execute, Func<Press, Task<Outcome>> receive, Action changed)
+internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCommand, Task<Outcome>> execute, Action changed)
 {
+    private readonly MissedPresses missed = new();
+    private readonly RollEntries entries = new();
     private MeetingSources? sources;
 
     public MeetingId Meeting => meeting;
@@ -54,8 +55,7 @@ internal sealed class MeetingModel(
     public bool Show(MeetingView view, MeetingSources now, ImmutableArray<PresenceSignal> presence, DateTimeOffset time)
     {
         var connected = view.Session is { } session ? SharedRoll.Connected(session.Roll, presence) : FrozenSet<string>.Empty;
-        var hasOnlyNewBallots = Room is not null && now == sources
-            && (view.LastNonTallyVersion, view.Hidden.Length) == (Room.View.LastNonTallyVersion, Room.View.Hidden.Length);
+        var hasOnlyNewBallots = Room is not null && now == sources && DiffersOnlyInBallots(view, Room.View);
         if (hasOnlyNewBallots && ReferenceEquals(view, Room!.View) && ReferenceEquals(connected, Room.Connected))
             return false;
 
@@ -70,12 +70,29 @@ internal sealed class MeetingModel(
             EarlierMinutes = now.EarlierMinutes,
             Notes = now.Notes,
             Actions = Actions,
-            Receive = receive,
+            Missed = missed,
+            Entries = entries,
         };
         RoomIgnoringBallots = hasOnlyNewBallots ? RoomIgnoringBallots : Room;
         Spoken = Spoken.After(Spoken, Room);
         Actions.Follow(Room);
         Notes.Follow(Room);
+        missed.ForgetWhatIsSettled(view);
+        entries.Follow(Room);
         return true;
     }
+
+    /// <summary>Notes what came of a ballot, an objection or an entry on the roll. Pass the latest view to Show first.</summary>
+    public void Note(AnsweredPress answered)
+    {
+        if (Room is null)
+            return;
+
+        missed.Note(answered.Command, answered.Refusal, Room.View);
+        entries.Note(answered);
+    }
+
+    /// <summary>True if the two views differ in nothing but ballots.</summary>
+    private static bool DiffersOnlyInBallots(MeetingView view, MeetingView before) =>
+        view.LastNonTallyVersion == before.LastNonTallyVersion && view.Hidden.Length == before.Hidden.Length;
 }

@@ -2,6 +2,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
+using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Meetings.Preparing.Agenda;
 using CalCities.Collab.Meetings.Record.Minutes;
@@ -55,10 +56,7 @@ public sealed partial class MeetingPage : LiveComponent
     {
         var id = new MeetingId(Id);
         if (model?.Meeting != id)
-        {
-            model = new(id, (commandId, command) => Show(Execute(id, commandId, command)), press => Show(Receive(press)), StateHasChanged);
-            (watch, roster, meetings, elections, notes) = (null, null, null, null, null);
-        }
+            StartOver(id);
 
         isMissing = !id.IsAcceptable;
         if (isMissing)
@@ -66,35 +64,66 @@ public sealed partial class MeetingPage : LiveComponent
 
         watch = await Watch(id, present: true);
         Update();
-        var wantsAll = new Uri(Navigation.Uri).Query.Contains("view=full", StringComparison.Ordinal);
-        if (watch is { View: { } view, Viewer: { } viewer } && MeetingVisibility.OnlyWatches(viewer, view) && !wantsAll)
+        if (IsOnlyWatching())
             Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
-        if (watch.View is { Plan: { } plan } shown)
-        {
-            var past = shown.State is Meeting.Adjourned ? shown : null;
-            roster = await WatchIndex($"groups/{plan.Group}", past is null ? "roster" : $"roster of {id}",
-                cancel => ReadNames(plan.Group, past, cancel), (_, found) => found);
-            notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
-        }
-
+        if (watch.View is { Plan: { } plan } view)
+            await FollowRosterAndNotes(id, plan.Group, view);
         if (watch is { View.Plan.Group: var group, Viewer.Profile: var profile } && MeetingRights.MayManage(profile, group))
-        {
-            meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), MeetingList.For);
-            elections = await WatchIndex(ElectionQueries.TopicOfAll, "unfinished", Elections.Unfinished, (_, found) => found);
-        }
+            await FollowMeetingsAndElections(group);
 
         earlier = [];
         foreach (var minutes in MinutesToApprove())
             earlier[minutes] = await Watch(minutes);
         Update();
+    }
 
-        // What one has done shows at once, however rarely the pages of a full hall are told.
-        async Task<Outcome> Show(Task<Outcome> sending)
-        {
-            var outcome = await sending;
-            ShowChange();
-            return outcome;
-        }
+    private void StartOver(MeetingId id)
+    {
+        model = new MeetingModel(id, (commandId, command) => Send(id, commandId, command), StateHasChanged);
+        watch = null;
+        roster = null;
+        meetings = null;
+        elections = null;
+        notes = null;
+    }
+
+    /// <summary>Someone without a part in the meeting gets the lighter page, unless she asked for this one.</summary>
+    private bool IsOnlyWatching()
+    {
+        if (watch is not { View: { } view, Viewer: { } viewer })
+            return false;
+
+        var wantsFullPage = new Uri(Navigation.Uri).Query.Contains("view=full", StringComparison.Ordinal);
+        return MeetingVisibility.OnlyWatches(viewer, view) && !wantsFullPage;
+    }
+
+    private async Task FollowRosterAndNotes(MeetingId id, GroupId group, MeetingView view)
+    {
+        var past = view.State is Meeting.Adjourned ? view : null;
+        var name = past is null ? "roster" : $"roster of {id}";
+        roster = await WatchIndex($"groups/{group}", name, cancel => ReadNames(group, past, cancel), (_, found) => found);
+        notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
+    }
+
+    private async Task FollowMeetingsAndElections(GroupId group)
+    {
+        meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), MeetingList.For);
+        elections = await WatchIndex(ElectionQueries.TopicOfAll, "unfinished", Elections.Unfinished, (_, found) => found);
+    }
+
+    /// <summary>A person's own command shows at once, although the pages of a full hall hear of changes only now and then.</summary>
+    private async Task<Outcome> Send(MeetingId meeting, CommandId id, MeetingCommand command)
+    {
+        var outcome = await Execute(meeting, id, command);
+        ShowChange();
+        return outcome;
+    }
+
+    private void ShowAnswer(AnsweredPress answered)
+    {
+        Update();
+        model!.Note(answered);
+        StateHasChanged();
     }
 
     /// <summary>Minutes can join the agenda, and a member can be named to preside.</summary>
@@ -120,14 +149,17 @@ public sealed partial class MeetingPage : LiveComponent
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
-            isMissing = watch is { View: not null } or { State: LiveState.Live } || (watch is not null && model!.Room is not null);
+            var hasLoaded = watch is { View: not null } or { State: LiveState.Live };
+            var wasShown = watch is not null && model!.Room is not null;
+            isMissing = hasLoaded || wasShown;
             return true;
         }
 
         var minutes = earlier.Values.Select(one => one.View).OfType<MeetingView>().ToImmutableList();
         if (!minutes.SequenceEqual(earlierViews, ReferenceEqualityComparer.Instance))
             earlierViews = minutes;
-        var sources = new MeetingSources(viewer, watch.State, watch.Presence.Contains(new(Me, PresenceSignal.Here)))
+        var isHere = watch.Presence.Contains(new(Me, PresenceSignal.Here));
+        var sources = new MeetingSources(viewer, watch.State, isHere)
         {
             Roster = roster?.Result,
             Meetings = meetings?.Result,
@@ -138,6 +170,7 @@ public sealed partial class MeetingPage : LiveComponent
         };
         var wasMissing = isMissing;
         isMissing = false;
-        return model!.Show(view, sources, watch.Presence, Clock.GetUtcNow()) || wasMissing;
+        var hasChanged = model!.Show(view, sources, watch.Presence, Clock.GetUtcNow());
+        return hasChanged || wasMissing;
     }
 }

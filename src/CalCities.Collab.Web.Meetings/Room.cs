@@ -1,6 +1,7 @@
 using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Actions;
+using CalCities.Collab.Meetings.Floor.RollTaking;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Preparing.Agenda;
 using CalCities.Collab.Meetings.Preparing.Debates;
@@ -30,8 +31,11 @@ public sealed record Room(
     /// <summary>Carries out what is pressed on this page.</summary>
     public ActionRunner Actions { get; init; } = new();
 
-    /// <summary>Takes a press from the browser's queue.</summary>
-    public Func<Press, Task<Outcome>> Receive { get; init; } = _ => throw new InvalidOperationException("This room takes no presses.");
+    /// <summary>This person's ballot or objection, if it was refused.</summary>
+    public MissedPresses Missed { get; init; } = new();
+
+    /// <summary>What came of this person's entries in roll calls.</summary>
+    public RollEntries Entries { get; init; } = new();
 
     /// <summary>Known only inside <see cref="WithDebates"/>.</summary>
     public AgendaDebates Debates { get; init; } = AgendaDebates.None;

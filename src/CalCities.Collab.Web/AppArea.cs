@@ -40,7 +40,7 @@ internal static class AppArea
         app.MapPersonaSignIn();
         DemoFront.Map(app);
         app.MapLiveHub();
-        PressReceiver.Map(app);
+        PressEndpoint.Map(app);
         app.MapApi();
         app.MapRecords();
         app.MapFeeds();

@@ -69,8 +69,8 @@ public sealed class Visitor : IAsyncDisposable
     /// <summary>Waits until the page's ballot, or its discussion and writing box, are connected to the hub.</summary>
     public Task SendsPresses() => Polling.Until("the page sends presses", () => Page.EvaluateAsync<bool>("""
         async () => {
-          const { queueAt } = await import('./press-queue.js'), parts = [...document.querySelectorAll('[data-topic], .composer')];
-          return parts.length > 0 && parts.every(({ dataset }) => queueAt(dataset.topic ?? JSON.parse(dataset.settings).place).send);
+          const { queueAt } = await import('./press-queue.js'), parts = [...document.querySelectorAll('[data-stream], .composer')];
+          return parts.length > 0 && parts.every(({ dataset }) => queueAt(dataset.stream ?? JSON.parse(dataset.settings).place).send);
         }
         """));
 

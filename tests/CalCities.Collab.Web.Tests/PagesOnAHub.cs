@@ -47,7 +47,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
         Services.AddQueries(Hub.Services).AddSingleton(_ => Hub.Services.GetRequiredService<Accounts.IAccountBook>());
         Services.AddSingleton<Outage>().AddScoped<Shell.FailedCalls>();
         Services.AddSingleton(new Settings.Demonstration(IsOn: false));
-        ComponentFactories.AddStub<BallotReceiver>();
+        JSInterop.SetupModule("./press-delivery.js").SetupModule("deliverTo", _ => true).Mode = JSRuntimeMode.Loose;
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
         JSInterop.SetupModule("./composer.js").SetupModule("connect", _ => true).Mode = JSRuntimeMode.Loose;

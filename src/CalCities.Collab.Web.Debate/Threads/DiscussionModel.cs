@@ -1,5 +1,7 @@
 using System.Globalization;
+using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Threads.Posts;
+using CalCities.Collab.Threads.Writing;
 
 namespace CalCities.Collab.Threads;
 
@@ -23,7 +25,11 @@ internal sealed class DiscussionModel
     /// <param name="latest">How many of the latest posts it opens with.</param>
     public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions read, bool isPage, int latest)
     {
-        (View, Viewer, this.today, this.read, this.isPage) = (view, viewer, today, read, isPage);
+        View = view;
+        Viewer = viewer;
+        this.today = today;
+        this.read = read;
+        this.isPage = isPage;
         HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
         IsLong = view.Posts.Count > PostsOnAScreen;
         OpensOnOverview = IsLong && read.Runs.IsEmpty && !HasWritten;
@@ -35,7 +41,7 @@ internal sealed class DiscussionModel
         PlaceLines();
     }
 
-    /// <summary>It has passed the reader's filter.</summary>
+    /// <summary>The thread, without what this reader may not see.</summary>
     public ThreadView View { get; private set; }
 
     public Viewer Viewer { get; private set; }
@@ -45,17 +51,20 @@ internal sealed class DiscussionModel
     public PostFilter Filter { get; private set; } = PostFilter.None;
     public ThreadProgress? Progress { get; private set; }
 
-    /// <summary>It had more than a screen of posts when the visit began. Otherwise they speak for themselves, under the analysis.</summary>
+    /// <summary>True if there was more than a screen of posts when the visit began. A short discussion has staff's analysis on top.</summary>
     public bool IsLong { get; }
 
-    /// <summary>She hasn't been here, so a phone shows the state of the argument before its posts.</summary>
+    /// <summary>True on her first visit to a long discussion. A phone then shows the state of the argument before its posts.</summary>
     public bool OpensOnOverview { get; }
 
-    /// <summary>She has just pressed "If amended", or "Oppose" where others have named conditions, and is offered them.</summary>
+    /// <summary>True after she presses "If amended", or "Oppose" where others have named conditions. She is then offered them.</summary>
     public bool AsksConditions { get; set; }
 
     /// <summary>What the reader has asked to turn into a motion.</summary>
     public ProposalSource? Proposing { get; private set; }
+
+    /// <summary>Why her last post or edit was refused. Null if it wasn't.</summary>
+    public Refusal? DraftRefusal { get; private set; }
 
     /// <summary>Only a reader who sees the end of the posts has old ones dropped from the page for new ones.</summary>
     public bool IsEndInSight { get; set; } = true;
@@ -77,7 +86,9 @@ internal sealed class DiscussionModel
     {
         var added = NewPosts.Between(View, view);
         var isMoreThanPosts = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
-        (View, Viewer, today) = (view, viewer, day);
+        View = view;
+        Viewer = viewer;
+        today = day;
         HasWritten |= added.HasOneBy(viewer.Member);
         allPosts.Follow(view.Posts.Count, IsEndInSight && filtered is null);
         filtered?.Follow(view, IsEndInSight);
@@ -91,7 +102,8 @@ internal sealed class DiscussionModel
     public void SetFilter(PostFilter filter)
     {
         Filter = filter;
-        filtered = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed) ? null : new(View, filter, Viewer.Member, read);
+        var showsAll = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed);
+        filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, read);
     }
 
     /// <summary>The post whose row holds what an address's anchor names: "post-a1", "number-12", "latest" or "card-poll-1".</summary>
@@ -118,7 +130,9 @@ internal sealed class DiscussionModel
     public void ShowLatest(int atLeast)
     {
         SetFilter(PostFilter.None);
-        (allPosts, IsEndInSight) = (PostWindow.AtEnd(View.Posts.Count, Math.Max(allPosts.To - allPosts.From, atLeast)), true);
+        var shownCount = allPosts.To - allPosts.From;
+        allPosts = PostWindow.AtEnd(View.Posts.Count, Math.Max(shownCount, atLeast));
+        IsEndInSight = true;
     }
 
     /// <summary>True if fewer posts are unread now.</summary>
@@ -128,9 +142,6 @@ internal sealed class DiscussionModel
         return Unread.MarkRead(seen);
     }
 
-    public void AfterStance(string pressed) => AsksConditions = pressed == nameof(Stance.IfAmended)
-        || (pressed == nameof(Stance.Against) && StrawPoll.ConditionsIn(View.Polls)?.OpenChoices.Any() == true);
-
     public void Propose(Voting.MotionWords words) => Proposing = new() { Words = words };
 
     public void SetProgress(ThreadProgress progress)
@@ -139,46 +150,66 @@ internal sealed class DiscussionModel
         PlaceLines();
     }
 
-    /// <summary>Handles a press that changes only what this reader is shown. False for any other.</summary>
-    public bool ApplyDisplayAction(string action, PostView post)
+    /// <summary>Opens or closes a part of a post's row, for this reader alone.</summary>
+    public void ChangeRow(PostView post, RowAction action)
     {
-        var row = Reader.Opened.GetValueOrDefault(post.Id);
-        if (action == "propose")
+        if (action == RowAction.Propose)
             Proposing = new() { Post = post };
-        var changed = action switch
+
+        var row = Reader.Opened.GetValueOrDefault(post.Id);
+        Reader = action switch
         {
-            "propose" => Reader,
-            "show-history" => Reader.With(post.Id, row with { History = true }),
-            "close-history" => Reader.With(post.Id, row with { History = false }),
-            "show-who-agrees" => Reader.With(post.Id, row with { AllWhoAgree = true }),
-            "close-who-agrees" => Reader.With(post.Id, row with { AllWhoAgree = false }),
-            "show-replies" => Reader.With(post.Id, row with { Replies = true }),
-            "close-replies" => Reader.With(post.Id, row with { Replies = false }),
-            "edit" => Reader with { Form = (post.Id, RowForm.Edit) },
-            "hide" => Reader with { Form = (post.Id, RowForm.Hide) },
-            "choose-question" => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
-            // Another answer was marked just before the press. The list of questions says so, and nothing is replaced unseen.
-            "answer" when post.AnswerOf.IsEmpty && PostSurroundings.OpenQuestionOf(View, post) is null =>
-                Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
-            // It is so already, as when a press comes again.
-            "answer" when PostSurroundings.OpenQuestionOf(View, post) is null => Reader,
-            "unanswer" when post.AnswerOf.IsEmpty => Reader,
-            _ => null,
+            RowAction.ShowHistory => Reader.With(post.Id, row with { History = true }),
+            RowAction.CloseHistory => Reader.With(post.Id, row with { History = false }),
+            RowAction.ShowWhoAgrees => Reader.With(post.Id, row with { AllWhoAgree = true }),
+            RowAction.CloseWhoAgrees => Reader.With(post.Id, row with { AllWhoAgree = false }),
+            RowAction.ShowReplies => Reader.With(post.Id, row with { Replies = true }),
+            RowAction.CloseReplies => Reader.With(post.Id, row with { Replies = false }),
+            RowAction.Edit => Reader with { Form = (post.Id, RowForm.Edit) },
+            RowAction.Hide => Reader with { Form = (post.Id, RowForm.Hide) },
+            RowAction.ChooseQuestion => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
+            _ => Reader,
         };
-        Reader = changed ?? Reader;
-        return changed is not null;
+    }
+
+    /// <summary>Shows what came of a button's command.</summary>
+    public void Note(AnsweredPress answered)
+    {
+        var refusal = answered.Refusal;
+        if (answered.Command is ThreadCommand.SetStance pressed)
+            AsksConditions = refusal is null && HasConditionsToOffer(pressed.Stance);
+        SetRefusal(answered.Press.Subject ?? "", refusal);
+    }
+
+    /// <summary>The command for a draft from the writing box, or from the editor of a post.</summary>
+    public ThreadCommand CommandFor(Draft draft, PostId? edited, InMeeting? meeting)
+    {
+        if (edited is not { } post)
+            return draft.ToPost(OwnStance) with { During = meeting?.Meeting };
+
+        return new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
+        {
+            Stance = StanceAfterEdit(post, draft.Stance),
+            Revision = draft.Replaces,
+        };
+    }
+
+    /// <summary>A recorded edit closes its form, and a new post brings the latest posts onto the page. A reply moves nothing.</summary>
+    /// <param name="latest">How many of the latest posts are shown at least.</param>
+    public void NoteDraft(Draft draft, PostId? edited, Outcome outcome, int latest)
+    {
+        DraftRefusal = (outcome as Outcome.Refused)?.Refusal;
+        if (outcome is not Outcome.Recorded)
+            return;
+
+        if (edited is null && draft.InReplyTo is null)
+            ShowLatest(latest);
+        if (edited is { } post && Reader.Form == (post, RowForm.Edit))
+            CloseForm();
     }
 
     /// <summary>The reader's stance, if her post was written under another one. An edit can mark the post with it.</summary>
     public Stance NewStanceFor(PostView post) => post.Stance == Stance.Question || post.Stance == OwnStance ? Stance.None : OwnStance;
-
-    /// <summary>An edited post keeps its stance, unless its writer chose another. Null where the command may name none.</summary>
-    public Stance? StanceAfterEdit(PostId id, Stance chosen)
-    {
-        if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
-            return null;
-        return chosen != Stance.None && chosen == NewStanceFor(post) ? chosen : post.Stance;
-    }
 
     /// <summary>Gives others' posts a button with which the chair of a meeting recognizes their writers.</summary>
     public void OfferFloor(bool isOffered)
@@ -190,14 +221,36 @@ internal sealed class DiscussionModel
     public void CloseForm() => Reader = Reader with { Form = null };
 
     /// <summary>A refusal stays at its post, motion or poll until the next press there.</summary>
-    public void SetRefusal(string anchor, Refusal? refusal) =>
-        Reader = Reader with { Refusals = refusal is null ? Reader.Refusals.Remove(anchor) : Reader.Refusals.SetItem(anchor, refusal) };
+    public void SetRefusal(string subject, Refusal? refusal)
+    {
+        var refusals = refusal is null ? Reader.Refusals.Remove(subject) : Reader.Refusals.SetItem(subject, refusal);
+        Reader = Reader with { Refusals = refusals };
+    }
+
+    private bool HasConditionsToOffer(Stance stance)
+    {
+        var haveOthersNamedAny = StrawPoll.ConditionsIn(View.Polls)?.OpenChoices.Any() == true;
+        return stance == Stance.IfAmended || (stance == Stance.Against && haveOthersNamedAny);
+    }
+
+    /// <summary>An edited post keeps its stance, unless its writer chose another. Null where the command may name none.</summary>
+    private Stance? StanceAfterEdit(PostId id, Stance chosen)
+    {
+        if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
+            return null;
+
+        var isNewStanceChosen = chosen != Stance.None && chosen == NewStanceFor(post);
+        return isNewStanceChosen ? chosen : post.Stance;
+    }
 
     /// <summary>Puts cards and what happened between the posts. New lines redraw their rows, so equal ones are left alone.</summary>
     private void PlaceLines()
     {
         var now = isPage ? ThreadLine.In(View, Progress?.Results ?? []).ToArray() : [];
-        if (!now.SequenceEqual(lines))
-            (lines, Reader) = (now, Reader with { Lines = now.ToLookup(placed => placed.After, placed => placed.Line) });
+        if (now.SequenceEqual(lines))
+            return;
+
+        lines = now;
+        Reader = Reader with { Lines = now.ToLookup(placed => placed.After, placed => placed.Line) };
     }
 }

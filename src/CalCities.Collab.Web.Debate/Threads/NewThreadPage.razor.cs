@@ -128,7 +128,7 @@ public sealed partial class NewThreadPage : LiveComponent
     private async Task<Outcome> Open(Draft draft, ThreadId thread)
     {
         await Files.CopyAttachments(draft, Me, Place, thread);
-        var open = new ThreadCommand.Open(Group, bill?.Id, title, readers) { FirstPost = Composer.PostOf(draft, Stance.None) };
+        var open = new ThreadCommand.Open(Group, bill?.Id, title, readers) { FirstPost = draft.ToPost(Stance.None) };
         return await Execute(thread, draft.Command, open);
     }
 

@@ -1,5 +1,5 @@
 // The button above the writing box: it counts the posts that have come and found no room, and leads to the first of them.
-import { setText } from './presses.js';
+import { setText } from './notes.js';
 
 /** By discussion, the number of the last post that was on the screen. It outlasts a pause of the circuit. @type {Map<string, number>} */
 const seenUpTo = new Map();

@@ -1,5 +1,5 @@
-// What a writing box shows above its text: what it replies to, its files, and the posts that wait.
-import { create, setText } from './presses.js';
+// What a writing box shows around its text: what it replies to, its files, its length, and the posts that wait.
+import { create, setText } from './notes.js';
 
 const maxPreview = 120;
 
@@ -14,6 +14,24 @@ export function showCitation(part, citation) {
     setText(find('b'), citation.by);
     setText(find('p'), isRemoved ? '(no longer shown)' : citation.words ?? '');
     find('button').setAttribute('aria-label', citation.replyTo ? 'Cancel the reply' : "Don't quote");
+}
+
+/**
+ * Counts the characters once a text is near its limit.
+ * @param {HTMLElement} counter
+ * @param {HTMLElement} textarea
+ * @param {number} length
+ * @param {number} limit
+ */
+export function showLength(counter, textarea, length, limit) {
+    const isTooLong = length > limit;
+    const isNearLimit = length > limit * 0.8;
+    const used = isNearLimit ? `${length.toLocaleString('en-US')} of ${limit.toLocaleString('en-US')}` : '';
+    setText(counter, isTooLong ? `${(length - limit).toLocaleString('en-US')} characters too long` : used);
+    counter.classList.toggle('over', isTooLong);
+
+    // The attribute is set only when it changes, because shell.js moves the focus to a field each time that it is marked.
+    if (textarea.getAttribute('aria-invalid') !== `${isTooLong}`) textarea.setAttribute('aria-invalid', `${isTooLong}`);
 }
 
 /** @param {string} label @param {string} action @param {string} value */

@@ -1,7 +1,7 @@
 // Connects each writing box (writing-box.js) to its buttons and to its component on the server.
 import { pageIsShown } from './circuit.js';
 import { format } from './formatting.js';
-import { notify } from './presses.js';
+import { notify } from './notes.js';
 import { WritingBox } from './writing-box.js';
 
 /** The latest box for each place. @type {Map<string, WritingBox>} */
@@ -38,22 +38,8 @@ export const start = composerIn;
 export const actions = {
     post: button => composerIn(button).post(),
     preview: button => composerIn(button).preview(),
-    takeBack(button) {
-        const composer = composerIn(button), { queue } = composer;
-        const press = queue.waiting.find(one => one.command.key === button.getAttribute('value'));
-        if (!press || (queue.isSending && press === queue.waiting[0])) return composer.say('It is being sent right now. Try again.');
-        queue.store(queue.waiting.filter(one => one !== press));
-        composer.takeBack(press.command.draft);
-        composer.focus();
-        queue.deliver();
-    },
-    postAgain(button) {
-        const composer = composerIn(button), { queue } = composer, [{ command, ...held }, ...others] = queue.waiting;
-        const again = { ...command, refusal: undefined, isReplaced: false, audience: composer.audience() };
-        queue.store([{ ...held, at: Date.now(), command: again }, ...others]);
-        composer.focus();
-        queue.deliver();
-    },
+    takeBack: button => composerIn(button).sender.takeBack(button.getAttribute('value')),
+    postAgain: button => composerIn(button).sender.postAgain(),
     detach(button) {
         const composer = composerIn(button);
         composer.replaceFile(button.getAttribute('value') ?? '');
@@ -61,7 +47,7 @@ export const actions = {
         composer.find('[type="file"]').focus({ preventScroll: true });
     },
     uncite: button => composerIn(button).cite(null),
-    format: button => format(composerIn(button).box, button.dataset.format ?? ''),
+    format: button => format(composerIn(button).textarea, button.dataset.format ?? ''),
 };
 
 /**

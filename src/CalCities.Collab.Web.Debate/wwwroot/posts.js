@@ -2,22 +2,22 @@
 import { countArrivals } from './arrivals.js';
 import { showPositions } from './bill-positions.js';
 import { call, pageIsShown } from './circuit.js';
+import { notify } from './notes.js';
 import { actionOf } from './patch.js';
-import { deliverTo, notify } from './presses.js';
 import { markReading } from './reading.js';
 import { Steady } from './steady.js';
 import { openTab, upperEdge } from './threads.js';
 
-/** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
-export async function follow(room, owner) {
+/** A discussion's posts: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
+export async function follow(section, owner) {
     await pageIsShown;
+    const room = section.querySelector('.room');
     room.leave?.();   // the answer to a first call was lost with the line
     const posts = room.querySelector('ol.posts');
-    const [section, card] = [room.closest('section'), room.parentElement], dock = card.querySelector('.dock');
+    const card = room.parentElement, dock = card.querySelector('.dock');
     const writingBox = () => card.querySelector('.dock > .composer');
     const listening = new AbortController();
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
-    const delivery = deliverTo(section, owner);
     const positions = new Map();
     let sought = null, focused = null, pressed = null, wasAtEnd = true, steady = null;
 
@@ -191,7 +191,6 @@ export async function follow(room, owner) {
         watching.disconnect();
         steady.stop();
         marks.stop();
-        delivery.stop();
         listening.abort();
     };
 

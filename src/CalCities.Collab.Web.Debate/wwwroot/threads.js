@@ -1,6 +1,6 @@
 // What a discussion does without the server: a post's menu, Reply, Quote, the place and a phone's tabs. The rest is in posts.js.
 import { composerIn } from './composer.js';
-import { notify, setText } from './presses.js';
+import { notify, setText } from './notes.js';
 
 const maxQuoted = 300, maxPreview = 200;
 
@@ -114,7 +114,7 @@ export function start(section) {
     section.addEventListener('pressed', event => {
         const button = /** @type {HTMLElement} */ (event.target), more = button.closest('.actions > .folded')?.previousElementSibling;
         if (!(more instanceof HTMLElement) || button.dataset.local === 'toggle') return;
-        const isProposal = button.dataset.press?.startsWith('propose ');   // its form takes the focus
+        const isProposal = button.dataset.key === 'propose';   // its form takes the focus
         if (document.activeElement === button && !isProposal) more.focus({ preventScroll: true });
         actions.toggle(more);
         if (isProposal) openTab(section, 'overview');

@@ -2,7 +2,7 @@
 import { makeBallot } from './belenios.js';
 import { partsOf } from './secret-parts.js';
 import { call } from './circuit.js';
-import { newId, queueAt } from './press-queue.js';
+import { isLate, newId, queueAt } from './press-queue.js';
 
 const blank = 'choice-blank';
 const checking = 'The hub is checking your ballot. It isn’t cast yet: keep this page open.';
@@ -22,8 +22,9 @@ export function vote(root, owner, { place, election, most }) {
         root.querySelector('[data-act]')?.setAttribute('aria-disabled', isBusy);
     }
 
-    async function send([{ id, ballot }], isLate) {
-        if (isLate) {
+    async function send([press]) {
+        const { id, ballot } = press.command;
+        if (isLate(press)) {
             wait('');
             refuse('Your ballot didn’t reach the hub. Mark it and cast it again.');
             return 1;
@@ -50,7 +51,8 @@ export function vote(root, owner, { place, election, most }) {
         wait('Encrypting your ballot …');
         try {
             const chosen = marked.filter(value => value !== blank).map(value => Number(value.split('-')[1]));
-            queue.add({ id: newId(), ballot: await makeBallot(election, chosen) }, 'Your ballot', { lastOnly: true });
+            const command = { id: newId(), ballot: await makeBallot(election, chosen) };
+            queue.add({ command, name: 'Your ballot' }, { replacesWaiting: true });
         } catch {
             wait('');
             refuse('This browser couldn’t encrypt your ballot. Reload the page, or use another browser.');

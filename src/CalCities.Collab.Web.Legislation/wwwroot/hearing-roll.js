@@ -1,102 +1,155 @@
 // A reporter's presses on a committee's roll (RollSheet). Each shows at once, and waits in the queue until the hub has answered it.
-import { entryQueue } from './roll-entries.js';
+// Hearing rooms have poor reception, so the count on the screen includes the votes that still wait. A result carries that count, and
+// the hub refuses it unless its own count is the same.
 import { after } from './circuit.js';
-import { newId } from './press-queue.js';
+import { setText } from './notes.js';
+import { newId, rollQueueAt } from './press-queue.js';
 
-/**
- * @typedef {object} Press A member's vote, or without a member the roll's result with the count that was on the screen.
- * @property {string} id
- * @property {number} at
- * @property {string} bill
- * @property {number} round
- * @property {string} answer
- * @property {string} [member]
- * @property {string} [name]
- * @property {number} [ayes]
- * @property {number} [noes]
- * @property {string} [words] What the desk's Details held.
- */
-
-// The hub's answer to a press can arrive before the page that shows it. A press without an answer for this long is said to wait.
+/** The hub's answer to a press can arrive this long before the page that shows it. A press that takes longer is said to wait. */
 const shownWithin = 3000;
 
-/** @type {WeakMap<HTMLElement, () => void>} */
+const markVoteKind = 'hearings.mark-vote';
+const reportRollKind = 'hearings.report-roll';
+
+/** @type {WeakMap<HTMLElement, HearingRoll>} */
 const running = new WeakMap();
 
 /** @param {Element} parent @param {string} selector */
 const all = (parent, selector) => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);
 
-/** @param {HTMLElement} element @param {string} words */
-function write(element, words) {
-    if (element.textContent !== words) element.textContent = words;
-}
+/** The bill and the round of a sheet, as its commands name them. @param {HTMLElement} sheet */
+const rollOf = sheet => ({ bill: sheet.dataset.bill, round: Number(sheet.dataset.round) });
 
-/** @param {HTMLElement} root @param {import('./circuit.js').Owner} owner @param {{ topic: string }} settings */
-export function start(root, owner, { topic }) {
-    running.get(root)?.();
-    const queue = entryQueue(owner, topic, () => { settle(); draw(); });
-    const waiting = () => /** @type {Press[]} */ (queue.waiting);
-    const settle = after(shownWithin + 100, () => { recent = waiting(); draw(); });
-    let recent = waiting();
+class HearingRoll {
+    listening = new AbortController();
+    pageChanges = new MutationObserver(() => this.draw());
+    forgetAnsweredSoon = after(shownWithin + 100, () => this.forgetAnswered());
+
     /** @type {Element | null} */
-    let pressed = null;
+    lastButton = null;
 
-    /** @param {HTMLElement} sheet @param {HTMLElement} row */
-    function voteIn(sheet, row) {
-        const { bill, round } = sheet.dataset, refused = all(root, '[data-refused]').map(one => one.dataset.refused);
-        const presses = recent.filter(press => press.bill === bill && `${press.round}` === round && press.member === row.dataset.member);
-        return presses.filter(press => !refused.includes(press.id)).pop()?.answer ?? row.dataset.vote;
+    /** @param {HTMLElement} root @param {string} stream */
+    constructor(root, stream) {
+        this.root = root;
+        this.stream = stream;
+        this.queue = rollQueueAt(stream);
+
+        /** The commands that wait, and those that were answered a moment ago. @type {any[]} */
+        this.recent = this.queue.waiting.map(press => press.command);
+
+        const { signal } = this.listening;
+        root.addEventListener('click', event => this.takeClick(event), { signal });
+        addEventListener('presses', () => this.onQueueChanged(), { signal });
+        this.pageChanges.observe(root, { subtree: true, childList: true, attributeFilter: ['data-vote', 'data-round', 'data-refused'] });
+        this.draw();
     }
 
-    /** @param {HTMLElement} sheet */
-    function count(sheet) {
-        const votes = all(sheet, '[data-member]').map(row => voteIn(sheet, row));
-        return { ayes: votes.filter(vote => vote === 'Aye').length, noes: votes.filter(vote => vote === 'No').length };
+    stop() {
+        this.listening.abort();
+        this.pageChanges.disconnect();
+        this.forgetAnsweredSoon.stop();
     }
 
-    function draw() {
-        // A result takes the sheet away, and the focus with it.
-        if (pressed && !pressed.isConnected) {
-            if (document.activeElement === document.body) root.querySelector('section')?.focus();
-            pressed = null;
-        }
-        for (const sheet of all(root, '[data-round]')) {
-            for (const row of all(sheet, '[data-member]')) {
-                const vote = voteIn(sheet, row);
-                for (const button of row.querySelectorAll('button')) button.setAttribute('aria-pressed', `${button.value === vote}`);
-            }
-            const { ayes, noes } = count(sheet);
-            write(all(sheet, '.count')[0], `${ayes}–${noes}`);
-            sheet.querySelector('fieldset')?.removeAttribute('disabled');
-        }
-        const unsent = queue.isStalled || waiting()[0]?.at <= Date.now() - shownWithin ? waiting().length : 0;
-        const words = `${unsent} ${unsent === 1 ? 'press is' : 'presses are'} waiting for the connection. Go on, and keep this tab open.`;
-        write(all(root, '.unsent')[0], unsent ? words : '');
+    onQueueChanged() {
+        this.forgetAnsweredSoon();
+        this.draw();
+    }
+
+    forgetAnswered() {
+        this.recent = this.queue.waiting.map(press => press.command);
+        this.draw();
     }
 
     /** @param {Event} event */
-    function press({ target }) {
-        const button = /** @type {Element} */ (target).closest('button'), sheet = button?.closest('[data-round]');
+    takeClick(event) {
+        const button = /** @type {Element} */ (event.target).closest('button');
+        const sheet = button?.closest('[data-round]');
         if (!button || !(sheet instanceof HTMLElement)) return;
-        const row = button.closest('li')?.dataset, { bill = '', round } = sheet.dataset;
-        const words = /** @type {HTMLInputElement | null} */ (root.querySelector('#said'))?.value;
-        const what = row ? { member: row.member, name: row.name } : { ...count(sheet), words };
-        const entry = { id: newId(), at: Date.now(), bill, round: Number(round), answer: button.value, ...what };
-        [recent, pressed] = [[...recent, entry], button];
-        queue.add(entry);
+
+        this.lastButton = button;
+        const member = button.closest('li')?.dataset.member;
+        if (member) this.enqueue(markVoteKind, { ...rollOf(sheet), member, ballot: button.value });
+        else this.enqueue(reportRollKind, { ...rollOf(sheet), moment: this.resultOf(sheet, button.value) });
     }
 
-    function stop() {
-        queue.stop();
-        settle.stop();
-        watching.disconnect();
-        root.removeEventListener('click', press);
+    /** @param {HTMLElement} sheet @param {string} kind */
+    resultOf(sheet, kind) {
+        const details = /** @type {HTMLInputElement | null} */ (this.root.querySelector('#said'));
+        return { kind, ...this.countVotes(sheet), words: details?.value ?? '' };
     }
 
-    const watching = new MutationObserver(draw);
-    watching.observe(root, { subtree: true, childList: true, attributeFilter: ['data-vote', 'data-round', 'data-refused'] });
-    root.addEventListener('click', press);
-    running.set(root, stop);
-    draw();
-    return { stop };
+    /** @param {string} kind @param {object} fields */
+    enqueue(kind, fields) {
+        const command = { id: newId(), stream: this.stream, kind, command: fields };
+        this.recent.push(command);
+        this.queue.add({ command, name: 'An entry on the roll' });
+    }
+
+    /**
+     * A row shows its last recent press that wasn't refused, or else what the hub has.
+     * @param {HTMLElement} sheet
+     * @param {HTMLElement} row
+     */
+    shownVote(sheet, row) {
+        const { bill, round } = rollOf(sheet);
+        const refusedIds = all(this.root, '[data-refused]').map(note => note.dataset.refused);
+        const marks = this.recent.filter(sent => sent.kind === markVoteKind && !refusedIds.includes(sent.id));
+        const fields = marks.map(sent => sent.command);
+        const last = fields.findLast(mark => mark.bill === bill && mark.round === round && mark.member === row.dataset.member);
+        return last?.ballot ?? row.dataset.vote;
+    }
+
+    /** @param {HTMLElement} sheet */
+    countVotes(sheet) {
+        const votes = all(sheet, '[data-member]').map(row => this.shownVote(sheet, row));
+        const ayes = votes.filter(vote => vote === 'Aye').length;
+        const noes = votes.filter(vote => vote === 'No').length;
+        return { ayes, noes };
+    }
+
+    draw() {
+        this.keepFocus();
+        for (const sheet of all(this.root, '[data-round]')) this.drawSheet(sheet);
+        setText(all(this.root, '.unsent')[0], this.waitingSentence());
+    }
+
+    /** A result takes the sheet away, and the focus with it. */
+    keepFocus() {
+        if (!this.lastButton || this.lastButton.isConnected) return;
+        this.lastButton = null;
+        if (document.activeElement === document.body) this.root.querySelector('section')?.focus();
+    }
+
+    /** @param {HTMLElement} sheet */
+    drawSheet(sheet) {
+        for (const row of all(sheet, '[data-member]')) {
+            const vote = this.shownVote(sheet, row);
+            for (const button of row.querySelectorAll('button')) button.setAttribute('aria-pressed', `${button.value === vote}`);
+        }
+
+        const { ayes, noes } = this.countVotes(sheet);
+        setText(all(sheet, '.count')[0], `${ayes}–${noes}`);
+        sheet.querySelector('fieldset')?.removeAttribute('disabled');
+    }
+
+    waitingSentence() {
+        const { waiting, isStalled } = this.queue;
+        if (!waiting.length) return '';
+
+        const isOverdue = Date.now() - waiting[0].at >= shownWithin;
+        if (!isStalled && !isOverdue) return '';
+
+        const presses = waiting.length === 1 ? '1 press is' : `${waiting.length} presses are`;
+        return `${presses} waiting for the connection. Go on, and keep this tab open.`;
+    }
+}
+
+/** @param {HTMLElement} root @param {import('./circuit.js').Owner} _owner @param {{ stream: string }} settings */
+export function start(root, _owner, { stream }) {
+    // The hub calls this again if a lost connection swallowed the first answer.
+    running.get(root)?.stop();
+
+    const roll = new HearingRoll(root, stream);
+    running.set(root, roll);
+    return roll;
 }

@@ -1,20 +1,19 @@
 // The cursor and keys of a roll call on the stage (CallingRoll). A key is bound here, at once, to the row under the cursor and the vote on
 // the screen. Only the clerk moves the cursor: nothing that the hub sends does, so no key can land on another name than she meant.
-import { entryQueue } from './roll-entries.js';
 import { pageIsShown } from './circuit.js';
-import { newId } from './press-queue.js';
+import { newId, rollQueueAt } from './press-queue.js';
+import { ballots, commandFor } from './roll-commands.js';
 
-const ballots = ['Yes', 'No', 'Abstain'];
 const byKey = { y: 'Yes', n: 'No', a: 'Abstain', x: 'NoAnswer' };
 const inWords = answer => ({ NoAnswer: 'No answer', NotVoting: 'Not voting' })[answer] ?? answer;
 
 // A vote from a phone that has been on the screen for less than this may not have been noticed.
 const noticedAfter = 2000;
 
-/** Runs the grid inside `root` for every roll call of one meeting; `owner` is its component on the server. */
-export function start(root, owner, { topic }) {
+/** Runs the grid inside `root` for every roll call of one meeting. The page's PressReceiver gets its entries. */
+export function start(root, _owner, { stream }) {
     root.leave?.();   // the answer to a first call was lost with the line
-    const queue = entryQueue(owner, topic, draw), listening = new AbortController();
+    const queue = rollQueueAt(stream), listening = new AbortController();
     let grid, cursor, said;
 
     // From the start of a roll call until the clerk's first key or press.
@@ -83,9 +82,10 @@ export function start(root, owner, { topic }) {
 
     function send(entry) {
         const { vote, wording, seen } = grid.dataset;
-        const sent = { id: newId(), vote: Number(vote), wording: Number(wording), seen: Number(seen), ...entry };
+        const sent = { id: newId(), vote: Number(vote), wording: Number(wording), ...entry };
+        const command = { id: sent.id, stream, seen: Number(seen), undoes: sent.undoes, ...commandFor(sent) };
         unanswered.set(sent.seat, sent);
-        queue.add(sent, `${vote} ${sent.seat}`);
+        queue.add({ command, name: 'An entry on the roll', subject: `${vote} ${sent.seat}`, source: sent });
         return sent;
     }
 
@@ -182,7 +182,9 @@ export function start(root, owner, { topic }) {
         unanswered.clear();
         isFocusDue = false;
         if (!grid) return;
-        for (const entry of queue.waiting) if (entry.vote === Number(grid.dataset.vote)) unanswered.set(entry.seat, entry);
+        for (const { source: entry } of queue.waiting) {
+            if (entry?.vote === Number(grid.dataset.vote)) unanswered.set(entry.seat, entry);
+        }
         grid.querySelector('fieldset').disabled = false;
         if (!('begins' in grid.dataset)) return moveTo(null);
 
@@ -245,7 +247,8 @@ export function start(root, owner, { topic }) {
     document.addEventListener('focusin', reclaimFocus, { signal: listening.signal });
     for (const type of ['keydown', 'pointerdown', 'click'])
         document.addEventListener(type, () => { isFocusDue = false; }, { capture: true, signal: listening.signal });
+    addEventListener('presses', draw, { signal: listening.signal });
     look();
-    root.leave = () => { queue.stop(); drawn.disconnect(); dialogs.disconnect(); listening.abort(); };
+    root.leave = () => { drawn.disconnect(); dialogs.disconnect(); listening.abort(); };
     return { stop: root.leave };
 }

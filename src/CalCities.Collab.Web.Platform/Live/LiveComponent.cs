@@ -1,6 +1,5 @@
 using CalCities.Collab.Live.Circuits;
 using CalCities.Collab.Live.Html;
-using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Sessions;
 using Microsoft.AspNetCore.Components;
@@ -25,8 +24,8 @@ public abstract class LiveComponent : ScriptComponent
 
     private readonly CancellationTokenSource gone = new();
     private Caller caller;
-    private PressReceiver? presses;
-    private bool isFollowRunning, isFollowDue;
+    private bool isFollowRunning;
+    private bool isFollowDue;
 
     protected LiveComponent() => Gone = gone.Token;
 
@@ -35,7 +34,6 @@ public abstract class LiveComponent : ScriptComponent
     [Inject] private LiveTopics Topics { get; set; } = null!;
     [Inject] private ICommandDispatcher Dispatcher { get; set; } = null!;
     [Inject] private CircuitLine Line { get; set; } = null!;
-    [Inject] private IServiceProvider Services { get; set; } = null!;
 
     [CascadingParameter]
     private Task<AuthenticationState>? Authentication { get; set; }
@@ -101,15 +99,11 @@ public abstract class LiveComponent : ScriptComponent
     {
         if (IsPrerendering)
             throw new InvalidOperationException("A first look sends no command.");
-        return await ShowOwn(to.Stream, await Dispatcher.Execute(caller, to, id, command, Gone));
-    }
 
-    /// <summary>The same for a press from the browser's queue (presses.js).</summary>
-    protected async Task<Outcome> Receive(Press press)
-    {
-        presses ??= new(Services);
-        var outcome = await presses.Receive(caller, press, Gone);
-        return StreamId.TryParse(press.Topic, out var topic) ? await ShowOwn(topic, outcome) : outcome;
+        var outcome = await Dispatcher.Execute(caller, to, id, command, Gone);
+        if (outcome is Outcome.Recorded recorded)
+            await ShowOwnCommand(to.Stream, recorded);
+        return outcome;
     }
 
     /// <summary>A hundred commands from one press are more than a minute's allowance, so the rest say so and wait for it.</summary>
@@ -117,12 +111,13 @@ public abstract class LiveComponent : ScriptComponent
         IAggregateId<TCommand, TEvent> to, TCommand command, Action<string> say) where TCommand : class, ICommand
     {
         var id = new CommandId(Guid.CreateVersion7().ToString("N"));
-        Outcome outcome;
-        while ((outcome = await Execute(to, id, command)) is Outcome.Refused refused && refused.Refusal == KernelRefusals.TooFast)
+        var outcome = await Execute(to, id, command);
+        while (outcome is Outcome.Refused refused && refused.Refusal == KernelRefusals.TooFast)
         {
             say("Still saving. Keep this page open.");
             StateHasChanged();
             await Task.Delay(PauseWhenTooFast, Clock, Gone);
+            outcome = await Execute(to, id, command);
         }
 
         return outcome;
@@ -174,20 +169,18 @@ public abstract class LiveComponent : ScriptComponent
         await base.DisposeAsync();
     }
 
-    private async Task<Outcome> ShowOwn(StreamId stream, Outcome outcome)
+    private async Task ShowOwnCommand(StreamId stream, Outcome.Recorded recorded)
     {
-        if (outcome is not Outcome.Recorded recorded)
-            return outcome;
         foreach (var subscription in subscriptions.Values.ToArray())
             await subscription.ShowOwnCommand(stream, recorded, Gone);
-        return outcome;
     }
 
     private async Task FollowOnce()
     {
         if (Authentication is null || (await Authentication).User is not { Identity.IsAuthenticated: true } user)
             return;
-        (caller, Me) = (user.Caller(), user.Caller().Member);
+        caller = user.Caller();
+        Me = caller.Member;
         if (IsPrerendering)
             await Topics.CatchUp<MemberView, MemberEvent>(Me.Stream, Gone);
         unwanted.AddRange(subscriptions.Keys);

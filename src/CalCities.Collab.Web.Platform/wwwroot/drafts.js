@@ -8,7 +8,7 @@
 //   draft <member>:ballot <election>    the marks on an open ballot (ballot-marks.js); never those on a secret one
 //   letter <member>:<place>[ was]  the fields of a letter, and what they held before (letters.js)
 //   unanswered <member> <place>    a press without an answer, or a list of them (press-queue.js); a secret ballot only encrypted
-//   unanswered <member> roll-call <place>   a roll's entries that have no answer (roll-entries.js)
+//   unanswered <member> roll-call <place>   a roll's entries that have no answer (press-queue.js)
 //   field <path> <name>            one field of a form (form-drafts.js); earlier releases had a tab's fields under "typed"
 //   copy <member> <key>            on the device: { at, value }, a draft and when it was written
 //   copy <member> recent           on the device only: the addresses that the search box offers (places.js)

@@ -6,106 +6,148 @@ import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
 /**
  * @typedef {object} Press
  * @property {any} command What is sent. With a `refusal`, it stays and holds the queue until the person decides.
- * @property {number} at
- * @property {string} [name] For messages, such as "Your post".
- * @property {string} [page] Opening this sends it, if the person has left.
- * @property {string} [subject] What it chooses for. Its command then lists the ids of the `earlier` presses on that.
+ * @property {number} at When it was pressed.
+ * @property {string} [name] What messages call it, such as "Your post".
+ * @property {string} [page] The address that sends it when it is opened, if the person has left.
+ * @property {string} [subject] What it chooses for. Its command then lists the ids of the `earlier` presses on that subject.
+ * @property {any} [source] What the script that queued it needs to show it as waiting. It isn't sent.
  */
 
 /**
  * @callback Send
- * @param {any[]} commands Those that wait, oldest first.
- * @param {boolean} isLate Whether the oldest should be given up.
- * @returns {Promise<number>} How many of them were answered, with yes or no.
+ * @param {Press[]} presses Those that wait, oldest first.
+ * @returns {Promise<number>} How many of the first ones the hub recorded or refused.
  */
 
 export const resendEvery = 5000;
 
-/** As long as a page tries to reconnect. Later, the person would not expect it to be sent. */
-export const resendFor = 30 * 60_000;
+/** Someone who calls a roll goes on to the next name at once, and must soon see that an entry is stuck. */
+const resendRollEvery = 1000;
 
-/** As in PressKnowledge. */
+/** A page tries to reconnect for this long. Later, the person would not expect her press to be sent. */
+const resendFor = 30 * 60_000;
+
+/** PressKnowledge.MaxEarlier has the same value. */
 const maxEarlier = 16;
 
-const prefix = `${unansweredPrefix}${document.documentElement.dataset.member} `;
+const keyPrefix = `${unansweredPrefix}${document.documentElement.dataset.member} `;
 
-/** A command's id. */
-export const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
+/** Makes a command's id. */
+export function newId() {
+    const bytes = crypto.getRandomValues(new Uint8Array(16));
+    return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/** True once a press should be given up. The device's clock may also have been set back. @param {Press} press */
+export const isLate = press => Math.abs(Date.now() - press.at) > resendFor;
 
 /** The presses for one place, such as a meeting's ballot or a writing box. The window gets the event "presses" at each change. */
-class PressQueue {
+export class PressQueue {
     /** @type {Send | null} */
     send = null;
     isSending = false;
-    /** Whether the last try got no answer. */
+
+    /** True if the last try got no answer. */
     isStalled = false;
+
     /** Another queue whose earlier presses go first, such as a stance before the post that it marks. @type {PressQueue | null} */
     waitsFor = null;
+
     retryAfter = resendEvery;
-    timer = 0;
+    retryTimer = 0;
 
     /** @param {string} place */
     constructor(place) {
-        this.key = prefix + place;
+        this.key = keyPrefix + place;
+
+        const stored = storedDraft(this.key).read() ?? [];
         /** @type {Press[]} */
-        this.waiting = [storedDraft(this.key).read() ?? []].flat();
+        this.waiting = [stored].flat();
+
         /** The last command for each subject, answered or not. */
         this.latest = new Map(this.waiting.map(press => [press.subject, press.command]));
+
         line.onReconnect.add(() => this.deliver());
     }
 
-    /** The press to send now, unless the queue is held. */
-    get next() { return this.waiting[0]?.command.refusal ? undefined : this.waiting[0]; }
+    /** The press to send now. There is none while a refused press holds the queue. */
+    get next() {
+        const [first] = this.waiting;
+        return first?.command.refusal ? undefined : first;
+    }
 
     /**
-     * With `lastOnly` it replaces those that wait.
-     * @param {object} command
-     * @param {string} name
-     * @param {{ lastOnly?: boolean, page?: string, subject?: string }} options
+     * @param {Omit<Press, 'at'>} pressed
+     * @param {{ replacesWaiting?: boolean }} options
      */
-    add(command, name, { lastOnly = false, page = location.pathname + location.search, subject } = {}) {
-        if (subject) {
-            const before = this.latest.get(subject);
-            command = { ...command, earlier: before ? [...before.earlier, before.id].slice(-maxEarlier) : [] };
-            this.latest.set(subject, command);
+    add(pressed, { replacesWaiting = false } = {}) {
+        const press = { at: Date.now(), page: location.pathname + location.search, ...pressed };
+        if (press.subject) {
+            press.command = { ...press.command, earlier: this.earlierIds(press.subject) };
+            this.latest.set(press.subject, press.command);
         }
-        const press = { command, at: Date.now(), name, page, subject };
-        this.store(lastOnly ? [press] : [...this.waiting, press]);
+
+        this.store(replacesWaiting ? [press] : [...this.waiting, press]);
         this.deliver();
     }
 
-    /** Starts sending. @param {Send} send @returns A function that stops it. */
+    /** @param {string} subject */
+    earlierIds(subject) {
+        const last = this.latest.get(subject);
+        return last ? [...last.earlier, last.id].slice(-maxEarlier) : [];
+    }
+
+    /** Starts sending, and returns a function that stops it. @param {Send} send */
     connect(send) {
         this.send = send;
         this.deliver();
-        return () => { if (this.send === send) this.send = null; };
+        return () => {
+            if (this.send === send) this.send = null;
+        };
     }
 
     /** @param {Press[]} presses */
     store(presses) {
         this.waiting = presses;
+
+        // If the storage is full, the presses last as long as the page. Older ones must not be sent in their place.
         const stored = storedDraft(this.key);
-        // If the storage is full, they last as long as the page. Older ones must not be sent in their place.
-        if (!presses.length || !stored.write(presses)) stored.remove();
+        const isStored = presses.length > 0 && stored.write(presses);
+        if (!isStored) stored.remove();
+
         dispatchEvent(new Event('presses'));
         if (!this.waitsFor?.isStalled) this.waitsFor?.deliver();
     }
 
+    /** @param {Press} press */
+    mustWaitForOtherQueue(press) {
+        const other = this.waitsFor?.next;
+        return !!other && other.at < press.at;
+    }
+
     async deliver() {
-        const { next, send, waiting: sent } = this;
-        if (!next || !send || this.isSending || (this.waitsFor?.next?.at ?? Infinity) < next.at) return;
-        clearTimeout(this.timer);
+        const { next, send } = this;
+        if (!next || !send || this.isSending || this.mustWaitForOtherQueue(next)) return;
+
+        clearTimeout(this.retryTimer);
+        const sent = this.waiting;
         this.isSending = true;
-        const count = await send(sent.map(press => press.command), Math.abs(Date.now() - next.at) > resendFor).catch(() => 0);
-        const answered = sent.slice(0, count), left = this.waiting.filter(press => !answered.includes(press));
-        [this.isSending, this.isStalled] = [false, left[0] === next && !next.command.refusal];
+        const answeredCount = await send(sent).catch(() => 0);
+        this.isSending = false;
+
+        // Presses may have been added or replaced during the call.
+        const answered = sent.slice(0, answeredCount);
+        const left = this.waiting.filter(press => !answered.includes(press));
+        this.isStalled = left[0] === next && !next.command.refusal;
         this.store(left);
-        if (this.isStalled && this.send === send) this.timer = setTimeout(() => this.deliver(), this.retryAfter);
+
+        const hasSameSender = this.send === send;
+        if (this.isStalled && hasSameSender) this.retryTimer = setTimeout(() => this.deliver(), this.retryAfter);
         else this.deliver();
     }
 }
 
-/** @type {Map<string, PressQueue>} */
+/** All queues of this page, by their place. @type {Map<string, PressQueue>} */
 export const queues = new Map();
 
 /** @param {string} place */
@@ -115,4 +157,13 @@ export function queueAt(place) {
     return queue;
 }
 
-for (const key of tabKeys()) if (key.startsWith(prefix)) queueAt(key.slice(prefix.length));
+/** A roll's entries have their own queue, so that the caller's own ballot doesn't replace them. @param {string} stream */
+export function rollQueueAt(stream) {
+    const queue = queueAt(`roll-call ${stream}`);
+    queue.retryAfter = resendRollEvery;
+    return queue;
+}
+
+for (const key of tabKeys()) {
+    if (key.startsWith(keyPrefix)) queueAt(key.slice(keyPrefix.length));
+}

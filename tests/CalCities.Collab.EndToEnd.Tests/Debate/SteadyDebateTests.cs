@@ -33,7 +33,7 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
         addEventListener('DOMContentLoaded', () => addEventListener('click', event => {
           if (!window.isTapping) return;
           const control = event.target.closest('button, summary, a');
-          const isOnCutEdit = control?.matches('.words[data-held=cut] ~ .actions [data-press^="agree"]');
+          const isOnCutEdit = control?.matches('.words[data-held=cut] ~ .actions [data-key=agree]');
           if (!isOnCutEdit) window.arrived = control ? nameOf(control) : 'nothing';
           if (control?.matches('[data-press][aria-pressed]:not([data-stance=IfAmended])') && !isOnCutEdit) return;
           event.preventDefault();

@@ -74,7 +74,7 @@ public sealed class WaitingPostsTests(DemonstrationHub hub, Chromium chromium)
         await Expect(mine).ToHaveCountAsync(0);
         await writer.Picture("waiting-post-refused");
         Assert.Empty(await writer.SeriousBarriers());
-        await Press(writer, "Post again");
+        await Button(writer, "Post again").EvaluateAsync("button => { button.click(); button.click(); }");
         await Expect(mine.Locator(".words")).ToHaveTextAsync(["Ask @Nobody Here.", "The last word."]);
         await Expect(writer.Posts()).Not.ToContainTextAsync("Costs.pdf");
         await Expect(agree).ToHaveAttributeAsync("aria-pressed", "false");

@@ -53,6 +53,34 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
     }
 
     [Fact]
+    public async Task She_is_told_of_presses_that_an_earlier_release_left_waiting()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+        await phone.Page.EvaluateAsync(
+            """
+            ([member, topic]) => {
+                const at = Date.now();
+                const ballot = { id: 'b1', topic, body: `cast vote-1 ${member} 1 Yes`, seen: 0, earlier: [] };
+                const entry = id => ({ id, vote: 1, wording: 1, seen: 9, seat: id, answer: 'No', replaces: false, earlier: [] });
+                const entries = ['e1', 'e2'].map(id => ({ command: entry(id), at, name: 'An entry on the roll', subject: `1 ${id}` }));
+                sessionStorage[`unanswered ${member} ${topic}`] =
+                    JSON.stringify([{ command: ballot, at, name: 'Your vote of Yes', subject: 'vote-1' }]);
+                sessionStorage[`unanswered ${member} roll-call ${topic}`] = JSON.stringify(entries);
+            }
+            """, new[] { Member.Value, committee.Meeting.Stream.ToString() });
+
+        await phone.Page.ReloadAsync();
+
+        var sentence = Live.Presses.PressRefusals.OutOfDate.Sentence;
+        await Assertions.Expect(phone.Page.Locator("#notes p"))
+            .ToHaveTextAsync([$"Your vote of Yes: {sentence}", $"An entry on the roll: {sentence}"]);
+        await NothingIsKept(phone);
+        Assert.Empty(await committee.News());
+        await phone.Leave();
+    }
+
+    [Fact]
     public async Task It_is_not_cast_in_the_next_vote()
     {
         await using var committee = await Found(hub.Address);

@@ -28,7 +28,7 @@ public sealed class PressOrderTests(DemonstrationHub hub, Chromium chromium)
           const { prototype } = DotNet.DotNetObject, invoke = prototype.invokeMethodAsync;
           prototype.invokeMethodAsync = function (method, ...values) {
             const send = () => invoke.call(this, method, ...values);
-            return /Press|Enter/.test(method) ? hold(send) : send();
+            return method === 'ReceivePresses' ? hold(send) : send();
           };
         });
         const settle = () => new Promise(go => setTimeout(go));

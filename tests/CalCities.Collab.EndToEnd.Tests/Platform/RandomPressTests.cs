@@ -98,7 +98,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
 
     private static string Agree(string post) => $"#post-{post} [data-key=agree]";
 
-    private static string Pick(int choice) => $"[data-press='pick poll-1 {choice}']";
+    private static string Pick(int choice) => $"#card-poll-1 .option:nth-child({choice + 1})";
 
     private static async Task Start(Visitor visitor, string page, string[] presses, Random random)
     {

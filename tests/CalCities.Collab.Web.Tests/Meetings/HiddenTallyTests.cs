@@ -300,7 +300,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
             pages.Services.AddFallbackServiceProvider(host.Services);
             pages.Services.AddScoped<CircuitLine>().AddQueries(host.Services).AddSingleton(host.Grains).AddSingleton(TestClock.Shared);
             pages.Services.AddSingleton(host.Services.GetRequiredService<LiveTopics>());
-            pages.JSInterop.SetupModule("./presses.js").SetupModule("deliverTo", _ => true).Mode = JSRuntimeMode.Loose;
+            pages.JSInterop.SetupModule("./press-delivery.js").SetupModule("deliverTo", _ => true).Mode = JSRuntimeMode.Loose;
             pages.JSInterop.SetupModule("./composer.js").SetupModule("connect", _ => true).Mode = JSRuntimeMode.Loose;
             pages.JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
             await host.Grains.SignIn(pages.AddAuthorization(), member);

@@ -1,5 +1,6 @@
 using Bunit;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.RollTaking;
 using CalCities.Collab.Meetings.Record;
@@ -10,81 +11,58 @@ namespace CalCities.Collab.Meetings;
 public sealed partial class RoomTests
 {
     [Fact]
-    public async Task The_grid_has_every_seat_in_the_bodys_order_and_enters_a_queue_in_its_order_under_the_browsers_ids()
+    public void The_grid_has_every_seat_in_the_bodys_order()
     {
-        answer.SetResult(new Outcome.Recorded(20, 20));
         var open = VoteOpen(TallyPolicy.Live);
         var order = new Dictionary<string, int>(StringComparer.Ordinal) { ["chair"] = 0, ["ben"] = 1, ["ana"] = 2 };
-        var grid = Grid(RoomOf(open, Clerk) with { Order = order });
-        RollEntry[] queue =
-        [
-            new("a", 1, 1, "chair", CalledAnswer.NoAnswer), new("b", 1, 1, "ben", CalledAnswer.No),
-            new("c", 1, 1, "ben", CalledAnswer.No) { Removes = true, Undoes = "b" }, new("d", 1, 1, "chair", CalledAnswer.NotVoting),
-        ];
+        var calledOnce = Do(open, Clerk, new MeetingCommand.CallAgain(1, Chair.Member));
+        var later = Do(Do(calledOnce, Ana, Votes(Ana, Choice.Yes)), Ben, new MeetingCommand.StepOut(Ben.Member));
 
-        Assert.Equal((4, 4), (await Enter(grid, queue), await Enter(grid, queue)));
+        var grid = Grid(RoomOf(later, Clerk) with { Order = order });
 
-        Assert.Equal(
-            [
-                (new("a"), new MeetingCommand.CallAgain(1, Chair.Member)),
-                (new("b"), new MeetingCommand.EnterBallot(1, Ben.Member, Choice.No, 1, Replaces: false)),
-                (new("c"), new MeetingCommand.TakeOutBallot(1, Ben.Member, Choice.No)),
-                (new("d"), new MeetingCommand.MarkSilent(1, Chair.Member, Silence.NotVoting)),
-            ], sent);
-        var later = Do(Do(Do(open, Clerk, sent[0].Command), Ana, Votes(Ana, Choice.Yes)), Ben, new MeetingCommand.StepOut(Ben.Member));
-        grid.Render(p => p.Add(c => c.Room, RoomOf(later, Clerk) with { Order = order }));
         Assert.Equal(["Davis second call", "Biggs stepped out", "Arcata Yes, phone"], RowsOf(grid));
         Assert.Empty(Grid(RoomOf(open, Ana)).FindAll("button"));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task An_entry_without_an_answer_holds_back_those_after_it_and_is_sent_again(bool isTooFast)
-    {
-        answer.SetResult(isTooFast ? new Outcome.Refused(KernelRefusals.TooFast) : new Outcome.Unknown());
-        var grid = Grid(RoomOf(VoteOpen(TallyPolicy.Live), Clerk));
-        RollEntry[] queue = [new("a", 1, 1, "ana", CalledAnswer.Yes), new("b", 1, 1, "ben", CalledAnswer.No)];
-        Assert.Equal(0, await Enter(grid, queue));
-
-        answer = new();
-        answer.SetResult(new Outcome.Recorded(20, 20));
-
-        Assert.Equal(2, await Enter(grid, queue));
-        Assert.Equal([new("a"), new("a"), new CommandId("b")], sent.Select(one => one.Id));
-    }
-
     [Fact]
-    public async Task An_entry_that_meets_a_vote_by_phone_is_shown_on_its_row_outlasts_the_vote_and_its_undo_takes_nothing_out()
+    public void An_entry_that_meets_a_vote_by_phone_is_shown_on_its_row_and_outlasts_the_vote_until_it_is_undone()
     {
-        answer.SetResult(new Outcome.Refused(EntryRefusals.VotedOnDevice));
         var voted = Do(VoteOpen(TallyPolicy.Live), Ana, Votes(Ana, Choice.No));
-        var grid = Grid(RoomOf(voted, Clerk));
+        var entry = new MeetingCommand.EnterBallot(1, Ana.Member, Choice.Yes, 1, Replaces: false);
 
-        await Enter(grid, new RollEntry("a", 1, 1, "ana", CalledAnswer.Yes));
+        entries.Note(Pressing.Answered(entry, "a", EntryRefusals.VotedOnDevice));
 
-        Assert.Equal("Arcata No, Yes not recorded", RowsOf(grid)[0]);
-        grid.Render(p => p.Add(c => c.Room, RoomOf(Do(voted, Chair, new MeetingCommand.VoidVote(1, "Again")), Clerk)));
+        Assert.Equal("Arcata No, Yes not recorded", RowsOf(Grid(RoomOf(voted, Clerk)))[0]);
+        var afterVote = RoomOf(Do(voted, Chair, new MeetingCommand.VoidVote(1, "Again")), Clerk);
+        entries.Follow(afterVote);
         Assert.Equal($"Not recorded in vote 1: Yes for Mayor, Arcata. {EntryRefusals.VotedOnDevice.Sentence}",
-            Words(grid.Find(".missed p")));
-        await Enter(grid, new RollEntry("b", 1, 1, "ana", CalledAnswer.Yes) { Removes = true, Undoes = "a" });
-        Assert.Single(sent);
-        Assert.Empty(grid.FindAll(".missed"));
+            Words(Grid(afterVote).Find(".missed p")));
+
+        var undo = new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.Yes);
+        entries.Note(Pressing.Answered(undo, "b", PressRefusals.NothingToUndo, undoes: "a"));
+        Assert.Empty(Grid(afterVote).FindAll(".missed"));
     }
 
     [Fact]
-    public async Task Where_the_tally_is_hidden_the_grid_shows_only_whom_to_call_and_what_was_entered_in_it()
+    public void Whoever_calls_the_roll_is_told_that_her_own_vote_can_only_be_changed()
     {
-        answer.SetResult(new Outcome.Recorded(20, 20));
+        var entered = Do(VoteOpen(TallyPolicy.Live), Chair, new MeetingCommand.EnterBallot(1, Chair.Member, Choice.No, 1, Replaces: false));
+
+        entered.When(new MeetingCommand.TakeOutBallot(1, Chair.Member, Choice.No), Chair).ThenRefused(EntryRefusals.OwnVoteStays);
+    }
+
+    [Fact]
+    public void Where_the_tally_is_hidden_the_grid_shows_only_whom_to_call_and_what_was_entered_in_it()
+    {
         var open = VoteOpen(TallyPolicy.AfterClose);
         MeetingCommand[] answers = [Votes(Ana, Choice.Yes), Votes(Ana, Choice.No)];
         var seen = answers.Select(cast => Do(open, Ana, cast)).Append(Do(open, Clerk, answers[0]))
             .Append(Do(open, Chair, new MeetingCommand.MarkSilent(1, Ana.Member, Silence.Unreachable)));
         Assert.Single(seen.Select(meeting => Plain(Grid(RoomOf(meeting, Clerk)).Markup)).Distinct(StringComparer.Ordinal));
 
-        var grid = Grid(RoomOf(open, Clerk));
-        await Enter(grid, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
-        grid.Render(p => p.Add(c => c.Room, RoomOf(Do(Do(open, Clerk, sent[0].Command), Ana, answers[0]), Clerk)));
+        var entry = new MeetingCommand.EnterBallot(1, Ben.Member, Choice.No, 1, Replaces: false);
+        entries.Note(Pressing.Answered(entry, "a"));
+        var grid = Grid(RoomOf(Do(Do(open, Clerk, entry), Ana, answers[0]), Clerk));
 
         Assert.Equal(["Arcata accounted for", "Biggs No, your entry", "Davis"], RowsOf(grid));
     }
@@ -108,9 +86,6 @@ public sealed partial class RoomTests
         Assert.Contains("\"Mayor, Arcata\",No,yes,", System.Text.Encoding.UTF8.GetString(VotesFile.Of(room.View)),
             StringComparison.Ordinal);
     }
-
-    private static Task<int> Enter(IRenderedComponent<CallingRoll> grid, params RollEntry[] entries) =>
-        grid.InvokeAsync(() => grid.Instance.Enter(entries));
 
     private static string[] RowsOf(IRenderedComponent<CallingRoll> grid) =>
     [

@@ -138,8 +138,8 @@ public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
         await first;
 
         Assert.Equal(new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: false), Assert.Single(sent).Command);
-        Assert.Equal("object vote-1 ana",
-            Button(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana))), "Demand a roll call").GetAttribute("data-press"));
+        var demand = Button(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana))), "Demand a roll call");
+        Assert.Equal(new MeetingCommand.Object(1, Ana.Member), Live.Presses.Pressing.CommandOf(demand));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Bunit;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Preparing.Agenda;
@@ -14,22 +15,19 @@ namespace CalCities.Collab.Meetings;
 public sealed partial class RoomTests
 {
     [Fact]
-    public async Task A_ballot_has_a_receipt_only_once_it_is_recorded_and_a_refused_one_says_why_until_the_next_vote()
+    public void A_ballot_has_a_receipt_only_once_it_is_recorded_and_a_refused_one_says_why_until_the_next_vote()
     {
-        JSInterop.Mode = JSRuntimeMode.Loose;
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var open = VoteOpen(TallyPolicy.Live);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
-        var kept = Render<BallotReceiver>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
 
-        await kept.InvokeAsync(() => kept.Instance.OnPress(new("one", "", card.Find(".ballots .red").GetAttribute("data-press")!)));
+        missed.Note(Pressing.CommandOf(card.Find(".ballots .red"))!, MeetingRefusals.NoSuchVote, View(open));
+        var kept = MissedNote(open);
         Assert.EndsWith(MeetingRefusals.NoSuchVote.Sentence, kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal("Your vote isn’t recorded yet.", Words(card.Find(".receipt")));
 
         var voided = Do(open, Chair, new MeetingCommand.VoidVote(1, "Misheard"));
         var again = Do(voided, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        kept.Render(p => p.Add(c => c.Room, RoomOf(again, Ana)));
-        Assert.Empty(kept.FindAll("[role=alert]"));
+        Assert.Empty(MissedNote(again).FindAll("[role=alert]"));
 
         var voted = Do(open, Ana, Votes(Ana, Choice.No));
         card.Render(p => p.Add(c => c.Room, RoomOf(voted, Ana)));
@@ -41,20 +39,27 @@ public sealed partial class RoomTests
     [Theory]
     [InlineData(TallyPolicy.Live)]
     [InlineData(TallyPolicy.AfterClose)]
-    public async Task A_ballot_in_doubt_is_a_question_whose_answers_know_of_the_ballot_that_stands(TallyPolicy tally)
+    public void A_ballot_in_doubt_is_a_question_whose_answers_know_of_the_ballot_that_stands(TallyPolicy tally)
     {
-        JSInterop.Mode = JSRuntimeMode.Loose;
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.BallotStands));
         var entered = Do(Do(VoteOpen(tally), Ben, Votes(Ben, Choice.Yes)), Clerk, Votes(Ana, Choice.No));
-        var missed = Render<BallotReceiver>(p => p.Add(c => c.Room, RoomOf(entered, Ana)));
 
-        await missed.InvokeAsync(() => missed.Instance.OnPress(new("one", "", "cast vote-1 ana 1 Yes")));
+        missed.Note(Votes(Ana, Choice.Yes), MeetingRefusals.BallotStands, View(entered));
 
+        var note = MissedNote(entered);
         Assert.Equal("Is your vote No or Yes? You pressed Yes here, and No was entered for you. No stands until you answer.",
-            Words(missed.Find("[role=alert]")));
-        Assert.Equal(["Keep No", "Change to Yes"], missed.FindAll("[data-seen='1'] > [data-press]").Select(Words), StringComparer.Ordinal);
-        missed.Render(p => p.Add(c => c.Room, RoomOf(Do(entered, Ana, Votes(Ana, Choice.Yes)), Ana)));
-        Assert.Empty(missed.FindAll("[role=alert]"));
+            Words(note.Find("[role=alert]")));
+        var buttons = note.FindAll("[data-seen='1'] > [data-press]");
+        Assert.Equal(["Keep No", "Change to Yes"], buttons.Select(Words), StringComparer.Ordinal);
+        Assert.Equal([Votes(Ana, Choice.No), Votes(Ana, Choice.Yes)], buttons.Select(Pressing.CommandOf));
+        Assert.Empty(MissedNote(Do(entered, Ana, Votes(Ana, Choice.Yes))).FindAll("[role=alert]"));
+    }
+
+    /// <summary>What Ana's page says of her missed presses, once it shows this meeting.</summary>
+    private IRenderedComponent<MissedPressNote> MissedNote(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting)
+    {
+        var room = RoomOf(meeting, Ana);
+        missed.ForgetWhatIsSettled(room.View);
+        return Render<MissedPressNote>(p => p.Add(c => c.Room, room));
     }
 
     [Fact]
@@ -71,7 +76,7 @@ public sealed partial class RoomTests
         Assert.Empty(card.FindAll("[data-press]"));
 
         await Button(card, "I have read the new wording").ClickAsync(new());
-        Assert.Equal("cast vote-2 ben 2 Yes", card.Find(".green").GetAttribute("data-press"));
+        Assert.Equal(new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2), Pressing.CommandOf(card.Find(".green")));
         Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));
     }
 

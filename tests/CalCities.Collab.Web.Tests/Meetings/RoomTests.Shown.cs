@@ -75,19 +75,16 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public async Task An_objection_that_comes_too_late_is_told_even_when_the_next_vote_is_open()
+    public void An_objection_that_comes_too_late_is_told_even_when_the_next_vote_is_open()
     {
-        JSInterop.Mode = JSRuntimeMode.Loose;
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
-        var kept = Render<BallotReceiver>(p => p.Add(c => c.Room, RoomOf(asked, Ana)));
-        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]").GetAttribute("data-press")!;
+        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]");
 
-        Assert.Equal("", await kept.InvokeAsync(() => kept.Instance.OnPress(new("press-1", "", pressed))));
+        missed.Note(Live.Presses.Pressing.CommandOf(pressed)!, MeetingRefusals.NoSuchVote, View(asked));
         var adopted = Do(asked.At(By.Start.AddHours(1)), Chair, new MeetingCommand.CloseVote(1));
         var recess = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Recess, new(null, "", "")) { SecondedBy = Ben.Member };
         var next = Do(Do(adopted, Clerk, recess), Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
-        kept.Render(p => p.Add(c => c.Room, RoomOf(next, Ana)));
+        var kept = MissedNote(next);
 
         Assert.StartsWith("Your objection came too late", kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(adopted, Ana)));

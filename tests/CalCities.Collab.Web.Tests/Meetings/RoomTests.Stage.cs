@@ -136,7 +136,7 @@ public sealed partial class RoomTests
     public void A_ballot_makes_a_new_room_but_no_new_floor_and_a_guest_makes_neither()
     {
         var open = VoteOpen(TallyPolicy.Live);
-        var (model, view) = (new MeetingModel(new("june"), (_, _) => answer.Task, _ => answer.Task, () => { }), View(open));
+        var (model, view) = (new MeetingModel(new("june"), (_, _) => answer.Task, () => { }), View(open));
         var sources = new MeetingSources(new(Ana.Member, Ana.Profile), LiveState.Live, IsHere: true);
         model.Show(view, sources, [], By.Start);
         var floor = model.RoomIgnoringBallots;

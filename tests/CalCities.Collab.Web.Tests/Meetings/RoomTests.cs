@@ -30,6 +30,8 @@ public sealed partial class RoomTests : BunitContext
 
     private readonly List<(CommandId Id, MeetingCommand Command)> sent = [];
     private readonly ActionRunner actions = new();
+    private readonly MissedPresses missed = new();
+    private readonly RollEntries entries = new();
     private readonly FakeTimeProvider clock = new();
     private TaskCompletionSource<Outcome> answer = new();
     private Scene? pressedOn;
@@ -150,10 +152,10 @@ public sealed partial class RoomTests : BunitContext
         var sheet = Grid(RoomOf(open, Chair));
         Assert.Equal(["Arcata", "Biggs", "Davis"], RowsOf(sheet));
 
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        await Enter(sheet, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
+        var entry = new MeetingCommand.EnterBallot(1, Ben.Member, Choice.No, 1, Replaces: false);
+        entries.Note(Live.Presses.Pressing.Answered(entry, "a"));
         // The body hides how an open vote stands; what was just entered is not hidden from who entered it.
-        sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, Assert.Single(sent).Command), Chair)));
+        sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, entry), Chair)));
         Assert.Equal("Biggs No, your entry", RowsOf(sheet)[1]);
 
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
@@ -370,7 +372,7 @@ public sealed partial class RoomTests : BunitContext
             pressedOn = command.On;
             return answer.Task;
         })
-    { Actions = actions, Receive = _ => answer.Task };
+    { Actions = actions, Missed = missed, Entries = entries };
 
     private static MeetingView View(FakeMeeting meeting) => meeting.Log.Aggregate(MeetingView.Blank(meeting.Stream), MeetingView.Fold);
 

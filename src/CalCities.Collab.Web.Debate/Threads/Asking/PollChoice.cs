@@ -1,7 +1,7 @@
 namespace CalCities.Collab.Threads.Asking;
 
 /// <summary>One answer on a <see cref="QuestionCard"/>.</summary>
-/// <param name="Press">What its button sends (<see cref="ThreadPresses"/>).</param>
-/// <param name="Undo">What it sends while it is chosen.</param>
+/// <param name="Choose">What its button sends.</param>
+/// <param name="Undo">What its button sends while it is chosen.</param>
 /// <param name="People">The names of those who gave it. They are worked out only if someone asks.</param>
-public sealed record PollChoice(string Label, int Count, bool IsMine, string Press, string Undo, IEnumerable<string> People);
+public sealed record PollChoice(string Label, int Count, bool IsMine, ThreadCommand Choose, ThreadCommand Undo, IEnumerable<string> People);

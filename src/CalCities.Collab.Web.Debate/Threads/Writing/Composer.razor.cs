@@ -20,7 +20,7 @@ public sealed partial class Composer : ScriptComponent
     private readonly string id = Guid.NewGuid().ToString("N")[..8];
     private ElementReference root;
 
-    /// <summary>Of the draft that was handed over last.</summary>
+    /// <summary>The key of the draft that the browser handed over last.</summary>
     private string key = NewKey();
 
     /// <summary>What the box starts with: the saved draft's text, and the rest as JSON. Null while it is read.</summary>
@@ -29,8 +29,8 @@ public sealed partial class Composer : ScriptComponent
     private Task<bool>? scriptStart;
 
     private CommandId Command => new($"{(Editing is null ? "post" : $"edit-{Editing.Id}")}-{key}");
-    private int? LatestText => Editing?.Revisions.Length - 1;
-    private PostId Post => Editing?.Id ?? new PostId(key);
+    private int? LatestRevision => Editing?.Revisions.Length - 1;
+    private PostId DraftsPost => Editing?.Id ?? new PostId(key);
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
     [Parameter, EditorRequired] public required GroupId Group { get; set; }
@@ -40,7 +40,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>Sends a draft: as a new post, or in the place of the post given.</summary>
     [Parameter, EditorRequired] public required Func<Draft, PostId?, Task<Outcome>> Send { get; set; }
 
-    /// <summary>Told as someone types.</summary>
+    /// <summary>Called as she types.</summary>
     [Parameter, EditorRequired] public required Action Writing { get; set; }
 
     /// <summary>The post whose text is being replaced; null for a new post.</summary>
@@ -49,7 +49,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>What a check box offers to mark the post with: a new one as a question, an edited one with a new stance.</summary>
     [Parameter] public Stance Mark { get; set; } = Stance.Question;
 
-    /// <summary>The box then shows only while it holds a text.</summary>
+    /// <summary>True in a closed discussion. The box then shows only while it holds a text.</summary>
     [Parameter] public bool IsClosed { get; set; }
 
     /// <summary>True in the form that starts a discussion.</summary>
@@ -58,7 +58,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>Whom a new draft begins by mentioning.</summary>
     [Parameter] public Mention? Addressee { get; set; }
 
-    /// <summary>Told when editing is given up.</summary>
+    /// <summary>Called when she cancels an edit.</summary>
     [Parameter] public Action? Close { get; set; }
 
     /// <summary>The thread as the writer sees it, for what is quoted and what is posted already.</summary>
@@ -84,13 +84,6 @@ public sealed partial class Composer : ScriptComponent
 
     private string Part(string name) => $"{name}-{id}";
 
-    /// <summary>The command that makes a new post of a draft. Unless it is a question, it has its writer's stance.</summary>
-    internal static ThreadCommand.Post PostOf(Draft draft, Stance writers) =>
-        new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance == Stance.Question ? draft.Stance : writers, draft.Text, draft.Mentions)
-        {
-            Attachments = draft.Attachments,
-        };
-
     private async Task CancelEdit()
     {
         await Drafts.PutAway(Place, Command);
@@ -98,30 +91,21 @@ public sealed partial class Composer : ScriptComponent
         Close?.Invoke();
     }
 
-    /// <summary>It shows nothing of the thread, so others' posts don't render it.</summary>
+    /// <summary>The box shows nothing of the thread, so it isn't rendered again for others' posts.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
         var before = (Mark, Editing, Group, Readers, IsClosed);
         parameters.SetParameterProperties(this);
-        return before == (Mark, Editing, Group, Readers, IsClosed)
-            ? Task.CompletedTask
-            : base.SetParametersAsync(ParameterView.Empty);
+        var isUnchanged = before == (Mark, Editing, Group, Readers, IsClosed);
+        return isUnchanged ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
     }
 
     protected override async Task OnInitializedAsync()
     {
-        var saved = await Drafts.Draft(Place) ?? Addressed();
-        if (saved is not null && LatestView?.Invoke().Find(saved.Post) is not null)
-        {
-            // It was posted just before the page or the host went.
-            if (!IsPrerendering)
-                await Drafts.PutAway(Place, saved.Command);
-            saved = null;
-        }
-
+        var saved = await ReadSavedDraft();
         key = saved?.Command.Value.Split('-')[^1] ?? key;
-        var (files, replaces) = ((saved?.Attachments ?? []).Select(Describe), saved?.Replaces ?? LatestText);
-        var (stance, known) = ($"{saved?.Stance ?? Stance.None}", await Mentioned(saved));
+
+        var known = await Mentioned(saved);
         var settings = new
         {
             place = $"{Me}:{Place}",
@@ -129,30 +113,67 @@ public sealed partial class Composer : ScriptComponent
             maxPosted = ThreadDecider.MaxBodyLength,
             maxSaved = IDraftsAndMarksGrain.MaxTextLength,
             maxFiles = Attachment.MaxPerPost,
-            saved = new { key, revision = saved?.Revision ?? 0, stance, known, files, replaces, citation = CitationOf(saved) },
+            saved = new
+            {
+                key,
+                revision = saved?.Revision ?? 0,
+                stance = (saved?.Stance ?? Stance.None).ToString(),
+                known = known.Select(person => new[] { person.Name, person.Member.Value }),
+                files = (saved?.Attachments ?? []).Select(Describe),
+                replaces = saved?.Replaces ?? LatestRevision,
+                citation = CitationOf(saved),
+            },
         };
-        start = (saved?.Text ?? Editing?.Text?.Body ?? "", JsonSerializer.Serialize(settings));
+        var text = saved?.Text ?? Editing?.Text?.Body ?? "";
+        start = (text, JsonSerializer.Serialize(settings));
     }
 
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        root.Id is null ? Task.CompletedTask : scriptStart ??= StartScript("./composer.js", "connect", root);
-
-    private object? CitationOf(Draft? saved) => saved?.Quote is not { } quote || LatestView?.Invoke() is not { } view ? null : new
+    protected override Task OnAfterRenderAsync(bool firstRender)
     {
-        post = quote.Of.Value,
-        revision = quote.Revision,
-        range = new[] { quote.Start, quote.Length },
-        replyTo = saved.InReplyTo?.Value,
-        by = view.Find(quote.Of)?.By.DisplayName,
-        words = QuotedWords.Of(view, quote),
-    };
+        // The box has no element until its saved draft is read.
+        if (root.Id is null)
+            return Task.CompletedTask;
 
-    /// <summary>Names and ids of those whom the text may mention already: in the post that is edited, and in a draft.</summary>
-    private async Task<string[][]> Mentioned(Draft? saved) =>
-    [
-        .. (Editing?.Text?.Mentions ?? []).Select(mention => new[] { mention.Name, mention.Member.Value }),
-        .. (await Queries.Names(saved?.Mentions ?? [])).Select(person => new[] { person.Value, person.Key.Value }),
-    ];
+        scriptStart ??= StartScript("./composer.js", "connect", root);
+        return scriptStart;
+    }
+
+    private async Task<Draft?> ReadSavedDraft()
+    {
+        var saved = await Drafts.Draft(Place) ?? DraftToAddressee();
+        if (saved is null || LatestView?.Invoke().Find(saved.Post) is null)
+            return saved;
+
+        // The draft was posted just before the page or the host went.
+        if (!IsPrerendering)
+            await Drafts.PutAway(Place, saved.Command);
+        return null;
+    }
+
+    /// <summary>What a saved draft quotes, as writing-box.js keeps it.</summary>
+    private object? CitationOf(Draft? saved)
+    {
+        if (saved?.Quote is not { } quote || LatestView?.Invoke() is not { } view)
+            return null;
+
+        return new
+        {
+            post = quote.Of.Value,
+            revision = quote.Revision,
+            range = new[] { quote.Start, quote.Length },
+            replyTo = saved.InReplyTo?.Value,
+            by = view.Find(quote.Of)?.By.DisplayName,
+            words = QuotedWords.Of(view, quote),
+        };
+    }
+
+    /// <summary>The people who are mentioned already, in the post that is edited or in the draft.</summary>
+    private async Task<Mention[]> Mentioned(Draft? draft)
+    {
+        var inPost = Editing?.Text?.Mentions ?? [];
+        var names = await Queries.Names(draft?.Mentions ?? []);
+        return [.. inPost, .. names.Select(person => new Mention(person.Key, person.Value))];
+    }
 
     /// <summary>People whose name holds this: first those who may read the thread, then others if there is room.</summary>
     [JSInvokable]
@@ -161,13 +182,15 @@ public sealed partial class Composer : ScriptComponent
         if (text is not { Length: <= 60 })
             return [];
 
-        // The group may come from the browser, and its readers are its roster.
-        if (await Presence.ProfileOf(Grains, Me) is not { } profile || !ThreadRights.MayWrite(profile, Group))
+        // The group may come from the browser, and the answer would show its roster, so her right to write is checked.
+        var profile = await Presence.ProfileOf(Grains, Me);
+        if (profile is null || !ThreadRights.MayWrite(profile, Group))
             return [];
+
         var readers = await Queries.Mentionable(Group, Readers, text);
         var others = text.Length < 3 ? [] : await Queries.Mentionable(Group, Readers.AllMembers, text);
-        return [.. readers.Union(others).Take(ThreadQueries.MaxMentionable)
-            .Select(person => new NameToMention(person.Member.Value, person.Name) { CannotRead = !readers.Contains(person) })];
+        var people = readers.Union(others).Take(ThreadQueries.MaxMentionable);
+        return [.. people.Select(person => new NameToMention(person.Member.Value, person.Name) { CannotRead = !readers.Contains(person) })];
     }
 
     [JSInvokable]
@@ -175,18 +198,12 @@ public sealed partial class Composer : ScriptComponent
 
     private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
 
-    private Draft? Addressed() =>
-        Addressee is var (member, name) ? new(Place, 0, Command, Post, $"@{name} ", Stance.None, null, null, [member]) : null;
-}
-
-/// <summary>Whether it is recorded (no refusal: the box may be emptied) or why not, and the key of what is written next.</summary>
-public sealed record PostAnswer(string? Refusal, string Key)
-{
-    /// <summary>Neither recorded nor refused, as far as the hub knows: the browser sends it again under the same key.</summary>
-    public bool IsUnsure { get; init; }
-
-    /// <summary>The refusal is a question, which another press answers (<see cref="WrittenPost.Asked"/>).</summary>
-    public bool IsQuestion { get; init; }
+    private Draft? DraftToAddressee()
+    {
+        if (Addressee is not var (member, name))
+            return null;
+        return new Draft(Place, 0, Command, DraftsPost, $"@{name} ", Stance.None, null, null, [member]);
+    }
 }
 
 /// <summary>A person in the list under the writing box.</summary>

@@ -1,10 +1,15 @@
 namespace CalCities.Collab.Threads.Writing;
 
-/// <summary>A draft as writing-box.js hands it over. Its text comes just before it, in so many parts.</summary>
+/// <summary>A draft as draft-saver.js hands it over. Its text comes just before it, in so many parts.</summary>
 /// <param name="Key">The ids of the post and of its command are made from it, so a draft that is sent twice is posted once.</param>
 public sealed record WrittenPost(string? Key, long Revision, int Parts, string? Stance, string[]? Mentions, PostCitation? Citation = null)
 {
-    /// <summary>They are stored already, and found only among what this writer uploaded to this thread.</summary>
+    /// <summary>A draft can hold more files than a post, until its writer has removed some.</summary>
+    private const int MaxFiles = 6 * Attachment.MaxPerPost;
+
+    private const int MaxFileName = 255;
+
+    /// <summary>The files are stored already. They are looked for only among what this writer uploaded to this thread.</summary>
     public Attachment[]? Files { get; init; }
 
     /// <inheritdoc cref="Draft.Replaces"/>
@@ -12,6 +17,24 @@ public sealed record WrittenPost(string? Key, long Revision, int Parts, string? 
 
     /// <summary>The question that the hub asked about this draft, and that its writer has answered by pressing again.</summary>
     public string? Asked { get; init; }
+
+    /// <summary>Null if the browser sent no stance's name.</summary>
+    internal Stance? ReadStance() => Enum.TryParse<Stance>(Stance, out var stance) && Enum.IsDefined(stance) ? stance : null;
+
+    /// <summary>True if its key, mentions and files are within their limits.</summary>
+    internal bool IsWellFormed()
+    {
+        // A command's id has a hyphen before the key, by which a saved draft's key is found again.
+        if (Key is null || !new PostId(Key).IsAcceptable || Key.Contains('-', StringComparison.Ordinal))
+            return false;
+
+        var mentions = Mentions ?? [];
+        if (mentions.Length > ThreadDecider.MaxMentions || !mentions.All(id => id is { Length: <= StreamId.MaxKeyLength }))
+            return false;
+
+        var files = Files ?? [];
+        return files.Length <= MaxFiles && files.All(file => Attachment.IsWellFormed(file) && file.Name is { Length: <= MaxFileName });
+    }
 }
 
 /// <summary>The post that a draft quotes, in the revision that its writer saw, and the post that it replies to, if any.</summary>

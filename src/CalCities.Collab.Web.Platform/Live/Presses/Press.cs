@@ -1,33 +1,60 @@
-using System.Globalization;
+using System.Text.Json;
 
 namespace CalCities.Collab.Live.Presses;
 
-/// <summary>A press of a button, as presses.js sends it. It comes from the browser, so a decider checks all of it.</summary>
-/// <param name="Id">Its command's id, which is the same at every try.</param>
-/// <param name="Topic">The stream that it goes to.</param>
-/// <param name="Body">An action, its subject and any values, with spaces between them, such as "agree post-p1 0".</param>
-public sealed record Press(string Id, string Topic, string Body)
+/// <summary>One command from the browser's queue (press-queue.js). Nothing in it is trusted: a decider checks all of it.</summary>
+/// <param name="Id">The command's id, which is the same at every try.</param>
+/// <param name="Stream">The stream that the command goes to.</param>
+/// <param name="Kind">The command's <see cref="KindAttribute">kind</see>, such as "meetings.cast".</param>
+/// <param name="Command">The command's fields, in the JSON of <see cref="Kinds"/>.</param>
+public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement Command)
 {
+    /// <summary>The part of the page that the press is about, such as "post-p1". Its refusal is shown there.</summary>
+    public string? Subject { get; init; }
+
     /// <inheritdoc cref="PressKnowledge.Seen"/>
     public long Seen { get; init; }
 
     /// <inheritdoc cref="PressKnowledge.Earlier"/>
     public string[]? Earlier { get; init; }
 
-    public string Action => Words[0];
-
-    /// <summary>The id on the page of what it is about.</summary>
-    public string Subject => Words.ElementAtOrDefault(1) ?? "";
-
-    /// <summary>The 3 of "poll-3".</summary>
-    public int SubjectNumber => Number(Subject.Split('-')[^1]);
-
-    public string[] Values => [.. Words.Skip(2)];
+    /// <summary>The id of the press that this one undoes. If that one was refused, this one is not sent.</summary>
+    public string? Undoes { get; init; }
 
     public PressKnowledge Knew => new(Seen, [.. Earlier ?? []]);
 
-    private string[] Words => (Body ?? "").Split(' ');
+    /// <summary>Writes a command as the value of a button's data-press.</summary>
+    public static string For(ICommand command) => For(Kinds.OfTheHub.NameOf(command), command);
 
-    /// <summary>Anything but a number becomes -1, which the deciders refuse.</summary>
-    public static int Number(string text) => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : -1;
+    /// <summary>Writes a request that the page carries out by itself (<see cref="PressReceiver.HandleOnPage"/>).</summary>
+    public static string For(string kind, object request) => $$"""{"kind":"{{kind}}","command":{{Kinds.Write(request)}}}""";
+
+    /// <summary>Null if the kind is unknown, or the fields are not that kind's.</summary>
+    public ICommand? ReadCommand()
+    {
+        var type = Kinds.OfTheHub.TypeOf<ICommand>(Kind ?? "");
+        return type is null ? null : (ICommand?)Read(type);
+    }
+
+    /// <summary>Null if the press is of another kind, or its fields are not this request's.</summary>
+    public TRequest? ReadRequest<TRequest>(string kind) where TRequest : class =>
+        Kind == kind ? (TRequest?)Read(typeof(TRequest)) : null;
+
+    private object? Read(Type type)
+    {
+        if (Command.ValueKind != JsonValueKind.Object)
+            return null;
+        try
+        {
+            return Command.Deserialize(type, Kinds.Json);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
 }
+
+/// <summary>A press that the hub has decided.</summary>
+/// <param name="Refusal">Null if its command was recorded.</param>
+public sealed record AnsweredPress(Press Press, ICommand Command, Refusal? Refusal);

@@ -84,7 +84,7 @@ public sealed class DiscussionModelTests
         Assert.Null(Sent(view));
         Assert.Equal("post-p2", Sent(Record(new ThreadEvent.Agreed(new("p2"), By))));
         Assert.Equal($"post-p4 New post by {By.DisplayName}", Sent(Write(1)));
-        model.ApplyDisplayAction("hide", view.Posts[0]);
+        model.ChangeRow(view.Posts[0], RowAction.Hide);
         Assert.Equal(("", "post-p1"), (Sent(view), Assert.Single(rows.DrawnByBlazor).Anchor));
         model.CloseForm();
         Assert.Equal("post-p1", Sent(view));

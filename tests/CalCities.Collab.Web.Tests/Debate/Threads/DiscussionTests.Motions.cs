@@ -1,6 +1,7 @@
 using Bunit;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Threads.Posts;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;
 
@@ -18,11 +19,11 @@ public sealed partial class DiscussionTests
         await Say(chair, "p2", string.Concat(Enumerable.Repeat("Rates follow costs. ", 60)));
         var page = await Show(member, ".motions");
 
-        await Deliver(page, "propose post-p2");
+        await Deliver(page, RowRequest.For(new("p2"), RowAction.Propose));
         Assert.Contains("only its beginning is filled in", Words(page.Find(".motions .stale")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll(".card:has(> .motions) > .unfold"));
         await Enter(page, "#propose-wording", "My own words");
-        await Deliver(page, "propose post-p1");
+        await Deliver(page, RowRequest.For(new("p1"), RowAction.Propose));
         Assert.Equal("My own words", page.Find("#propose-wording").GetAttribute("value"));
 
         await Tap(page, ".motions", "Replace it with post #1");
@@ -137,7 +138,7 @@ public sealed partial class DiscussionTests
     private static Task Tap(IRenderedComponent<ThreadPage> page, string within, string text) => page.InvokeAsync(() =>
     {
         var button = page.FindAll($"{within} button").First(one => Words(one) == text);
-        return BodyOf(button) is { } body ? Deliver(page, body) : button.ClickAsync(new());
+        return button.HasAttribute("data-press") ? Press(page, button) : button.ClickAsync(new());
     });
 
     private static Task Enter(IRenderedComponent<ThreadPage> page, string field, string text) =>

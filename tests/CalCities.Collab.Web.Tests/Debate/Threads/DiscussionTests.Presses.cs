@@ -121,7 +121,7 @@ public sealed partial class DiscussionTests
         await Do(member, new ThreadCommand.Edit(new("p1"), "Oppose it.", []));
         await Reads(page, ".posts .words", "Oppose it.");
 
-        Assert.Equal(ThreadRefusals.EditedSince.Sentence, await Deliver(page, pressed));
+        Assert.Equal(ThreadRefusals.EditedSince.Sentence, await Deliver(page, pressed!, "post-p1"));
         await Reads(page, ".posts .refusal", ThreadRefusals.EditedSince.Sentence);
         Assert.Equal("", await Press(page, "Agree"));
         await Reads(page, ".posts :is(.agreeing, .refusal)", "1");
@@ -161,12 +161,14 @@ public sealed partial class DiscussionTests
     {
         await Do(chair, new ThreadCommand.OpenPoll("When?", PollKind.Dates, ["2027-01-08", "2027-01-12"]));
         var page = await Show(member, "#poll-1");
-        await Deliver(page, "pick poll-1 0", "first");
-        await Deliver(page, "pick poll-1 1");
-        await Deliver(page, "unpick poll-1 0");
+        var pick = new ThreadCommand.Pick(1, 0, IsPicked: true);
+        await Deliver(page, pick, "poll-1", "first");
+        await Deliver(page, pick with { Choice = 1 }, "poll-1");
+        await Deliver(page, pick with { IsPicked = false }, "poll-1");
+        page = await Show(member, "#poll-1");
 
-        Assert.Equal("", await Deliver(page, "pick poll-1 0", "first"));
-        Assert.Equal(ThreadRefusals.ChoiceStands.Sentence, await Deliver(page, "pick poll-1 0", seen: 1));
+        Assert.Equal("", await Deliver(page, pick, "poll-1", "first"));
+        Assert.Equal(ThreadRefusals.ChoiceStands.Sentence, await Deliver(page, pick, "poll-1", seen: 1));
         await Reads(page, "#card-poll-1 .option b", "0", "1");
     }
 

@@ -1,9 +1,11 @@
+using System.Globalization;
 using AngleSharp.Dom;
 using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Live.Circuits;
+using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Live.SharedViews;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
@@ -237,12 +239,20 @@ public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClas
         await Say(member, "p2", "two");
         var page = await Show(member);
         var before = page.Find("[data-seen]").GetAttribute("data-seen");
-        foreach (var body in new[] { null, "", "agree", "agree post-p3 0", "AGREE post-p1 0", "close post-p1", "pick poll-x y" })
-            Assert.NotEmpty((await Deliver(page, body))!);
+        string[] unreadable =
+        [
+            """{"body":"agree post-p1 0"}""", """{"kind":"threads.agree"}""", """{"kind":"threads.agree","command":{"id":7}}""",
+            """{"kind":"threads.agree","command":{"id":"p1","knew":null,"more":1}}""", """{"kind":"threads.agreed.v1","command":{}}""",
+            """{"kind":"row","command":{"post":"p3","action":"Edit"}}""",
+        ];
+        ICommand[] withoutButton = [new ThreadCommand.Edit(new("p2"), "Changed", []), new Meetings.MeetingCommand.Object(1, member)];
+        foreach (var json in unreadable.Concat(withoutButton.Select(Live.Presses.Press.For)))
+            Assert.Equal(PressRefusals.OutOfDate.Sentence, await Deliver(page, json));
+        Assert.Equal(ThreadRefusals.NoSuchPost.Sentence, await Deliver(page, new ThreadCommand.Agree(new("p3")), "post-p3"));
         Assert.Equal(before, page.Find("[data-seen]").GetAttribute("data-seen"));
 
-        await Deliver(page, "pin post-p1");
-        await Deliver(page, "agree post-p2 0");
+        await Deliver(page, new ThreadCommand.Pin(new("p1")), "post-p1");
+        await Deliver(page, new ThreadCommand.Agree(new("p2")), "post-p2");
         Assert.Equal(ThreadRefusals.OnlyTheChair.Sentence, Words(page.Find("#post-p1 [role=alert]")));
         Assert.Equal(ThreadRefusals.OwnPost.Sentence, Words(page.Find("#post-p2 [role=alert]")));
     }
@@ -277,21 +287,28 @@ public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClas
     private static IElement Button(IRenderedComponent<ThreadPage> page, string text) =>
         page.FindAll("button").Single(button => string.Equals(Words(button), text, StringComparison.Ordinal));
 
-    private static Task<string?> Press(IRenderedComponent<ThreadPage> page, string text) => Deliver(page, BodyOf(Button(page, text)));
+    private static Task<string> Press(IRenderedComponent<ThreadPage> page, string text) => Press(page, Button(page, text));
 
-    private static string? BodyOf(IElement button) =>
-        (button.GetAttribute("aria-pressed") == "true" ? button.GetAttribute("data-undo") : null) ?? button.GetAttribute("data-press");
+    private static Task<string> Press(IRenderedComponent<ThreadPage> page, IElement button) =>
+        Deliver(page, Pressing.JsonOf(button), button.Closest("[data-subject]")!.GetAttribute("data-subject"));
 
-    /// <summary>Hands a press over as presses.js does.</summary>
-    private static Task<string?> Deliver(IRenderedComponent<ThreadPage> page, string? body, string? id = null, long? seen = null) =>
-        page.InvokeAsync(() =>
+    private static Task<string> Deliver(
+        IRenderedComponent<ThreadPage> page, ICommand command, string subject, string? id = null, long? seen = null) =>
+        Deliver(page, Live.Presses.Press.For(command), subject, id, seen);
+
+    /// <summary>Hands a press over as press-delivery.js does, and returns the sentence that the browser gets.</summary>
+    private static Task<string> Deliver(
+        IRenderedComponent<ThreadPage> page, string json, string? subject = null, string? id = null, long? seen = null) =>
+        page.InvokeAsync(async () =>
         {
-            var section = page.Find("[data-topic]");
-            var press = new Live.Presses.Press(id ?? Guid.NewGuid().ToString("N"), section.GetAttribute("data-topic")!, body!)
+            var section = page.Find("section[data-stream]");
+            var press = Pressing.Of(json, id) with
             {
-                Seen = seen ?? Live.Presses.Press.Number(section.GetAttribute("data-seen")!),
+                Stream = section.GetAttribute("data-stream"),
+                Subject = subject,
+                Seen = seen ?? long.Parse(section.GetAttribute("data-seen")!, CultureInfo.InvariantCulture),
             };
-            return page.FindComponent<Discussion>().Instance.OnPress(press);
+            return Assert.Single(await page.FindComponent<PressReceiver>().Instance.ReceivePresses([press]));
         });
 
     private static string Words(IElement element) => string.Join(' ', element.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

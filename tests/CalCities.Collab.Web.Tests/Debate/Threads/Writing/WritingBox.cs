@@ -3,7 +3,7 @@ using CalCities.Collab.Threads.Writing;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>Hands drafts to a writing box as writing-box.js does.</summary>
+/// <summary>Hands drafts to a writing box as draft-saver.js does.</summary>
 internal static class WritingBox
 {
     public static WrittenPost Written { get; } = new("key1", 1, 1, "None", []);
@@ -12,7 +12,7 @@ internal static class WritingBox
         this IRenderedComponent<Composer> box, string text, WrittenPost? written = null, string? audience = null) => box.InvokeAsync(() =>
     {
         box.Instance.TakePart((written ??= Written).Revision, 0, text);
-        return box.Instance.PostIt(written, audience ?? box.Find(".composer").GetAttribute("data-audience"));
+        return box.Instance.Post(written, audience ?? box.Find(".composer").GetAttribute("data-audience"));
     });
 
     public static Task<bool> Save(this IRenderedComponent<Composer> box, string text, WrittenPost written) => box.InvokeAsync(() =>

@@ -1,0 +1,126 @@
+using CalCities.Collab.Live.Presses;
+using CalCities.Collab.Live.Subscriptions;
+using CalCities.Collab.Threads.Layouts;
+using CalCities.Collab.Threads.Posts;
+
+namespace CalCities.Collab.Threads;
+
+// Carries out what the reader does: her presses, her posts, and her marks of what she has read.
+public sealed partial class Discussion : IDiscussionActions
+{
+    private Refusal? recusal;
+    private bool isRecusalRead;
+    private bool isMarkedUnread;
+
+    public void Change(Action change)
+    {
+        change();
+        Render();
+    }
+
+    public async Task<Outcome> SendDraft(Draft draft, PostId? edited)
+    {
+        if (model is null)
+            return new Outcome.Refused(ThreadRefusals.NoSuchThread);
+
+        var command = model.CommandFor(draft, edited, Meeting);
+        var outcome = await Execute(Thread, draft.Command, command);
+
+        // The writing box shows this answer, so the note about a recusal would be out of date or say the same.
+        recusal = null;
+        if (outcome is Outcome.Recorded && edited is null)
+            Meeting?.Posted?.Invoke(draft.Post);
+        model?.NoteDraft(draft, edited, outcome, latest: Meeting is null ? Latest : 1);
+        Render();
+        return outcome;
+    }
+
+    public void SignalWriting()
+    {
+        Meeting?.Writing?.Invoke();
+        _ = SignalUnlessRecused();
+    }
+
+    public async Task MarkRead(Versions seen)
+    {
+        if (isMarkedUnread)
+            return;
+
+        await Marks.MarkRead(Thread, seen);
+        Inbox.Tell(Me);
+        var hasFewerUnread = model?.MarkRead(seen) == true;
+        if (hasFewerUnread)
+            Render();
+    }
+
+    /// <summary>Marks the latest post of others as unread, and leaves the page, where it would be read again at once.</summary>
+    public async Task MarkUnread()
+    {
+        isMarkedUnread = true;
+        if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
+            await Marks.MarkUnread(Thread, latest.Version);
+        Inbox.Tell(Me);
+        Navigation.NavigateTo("/threads?show=unread");
+    }
+
+    private async Task<Outcome> SendCommand(CommandId id, ThreadCommand command)
+    {
+        var outcome = await Execute(Thread, id, command);
+        Render();
+        return outcome;
+    }
+
+    private void ShowAnswer(AnsweredPress answered)
+    {
+        model?.Note(answered);
+        Render();
+    }
+
+    private async Task<bool> HandleRowRequest(Press press)
+    {
+        if (RowRequest.In(press) is not { } request || model?.View.Find(request.Post) is not { } post)
+            return false;
+
+        if (request.Action == RowAction.GiveFloor)
+        {
+            if (Meeting?.GiveFloor is { } giveFloor)
+                await giveFloor(post.Author);
+            return true;
+        }
+
+        model.ChangeRow(post, request.Action);
+        model.SetRefusal(press.Subject ?? "", refusal: null);
+        Render();
+        return true;
+    }
+
+    /// <summary>A recusal can begin or end while the page is open, so it is read again as she types.</summary>
+    private async Task SignalUnlessRecused()
+    {
+        var before = recusal;
+        await ReadRecusal();
+        if (recusal is null && !Gone.IsCancellationRequested)
+            thread?.Signal(PresenceSignal.Writing);
+        if (recusal != before)
+            Render();
+    }
+
+    /// <summary>A meeting's page needs no note about a recusal, since it shows a recused member no discussion.</summary>
+    private async Task ReadRecusal()
+    {
+        if (Meeting is not null || thread is not { View.Head: { } head, Viewer: { } viewer })
+            return;
+        if (!ThreadRights.MayWrite(viewer.Profile, head.Group))
+            return;
+
+        try
+        {
+            recusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
+            isRecusalRead = true;
+        }
+        catch (Exception failure) // The discussion works without the note, and her post is still checked when she sends it.
+        {
+            Logger.LogWarning(failure, "The recusals that concern {Thread} could not be read.", Thread);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+using System.Text.RegularExpressions;
+using Microsoft.JSInterop;
+
+namespace CalCities.Collab.Threads.Writing;
+
+// Posts a draft that the browser has queued (post-sender.js). The same press can come several times, and is posted once.
+public sealed partial class Composer
+{
+    private const string AlreadyPosted = "Your earlier text was already posted. If this is something new, send it again.";
+
+    /// <summary>The draft that this box posted last.</summary>
+    private (string Key, string Text) lastPosted = ("", "");
+
+    private bool isSending;
+
+    /// <summary>Matches an @ and a capitalized name, such as "@Mayor, Davis".</summary>
+    [GeneratedRegex(@"(?<=^|[\s(])@\p{Lu}[\p{L}-]{1,30}(,? \p{Lu}[\p{L}-]{1,30}){0,6}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex TypedMention { get; }
+
+    /// <summary>The text that was posted under a draft's key, from any browser: "" if none was, null while that isn't known.</summary>
+    [JSInvokable]
+    public async Task<string?> TextPostedUnder(string? draftKey)
+    {
+        if (isSending)
+            return null;
+        return await FinishIfPosted(draftKey) ?? "";
+    }
+
+    /// <summary>Posts the draft, if it still goes to the audience that its writer saw.</summary>
+    [JSInvokable]
+    public async Task<PostAnswer> Post(WrittenPost written, string? audience)
+    {
+        if (isSending)
+            return Refuse("It is already being sent.") with { IsUnsure = true };
+
+        var draft = TakeDraft(written);
+        if (draft is null)
+            return Refuse("That didn't go through. Your text is kept: send it again.");
+
+        var postedText = await FinishIfPosted(key);
+        if (postedText is not null)
+            return AnswerRepeat(isSameText: PlainText.Lines(postedText) == PlainText.Lines(draft.Text));
+
+        if (audience != Audience)
+            return Refuse("This was not posted, because its group or readers have changed. Check them, then send it again.");
+
+        isSending = true;
+        try
+        {
+            return await CheckAndSend(draft, written.Asked);
+        }
+        finally
+        {
+            isSending = false;
+        }
+    }
+
+    private async Task<PostAnswer> CheckAndSend(Draft draft, string? answeredQuestion)
+    {
+        // Uploads are looked at before any await: a file that she chooses while this post is on its way belongs to her next one.
+        var unfinishedUpload = UnfinishedUpload();
+        await IgnoreFailure(Drafts.Save(draft));
+        var fileProblem = unfinishedUpload ?? await AttachmentRefusal(draft);
+        if (fileProblem is not null)
+            return Refuse(fileProblem);
+        if (IsUnchanged(draft))
+            return Refuse("Nothing has changed. Change the text, or press Cancel.");
+
+        var shownRevision = LatestRevision;
+        var editQuestion = QuestionAboutOtherEdit(draft);
+        var nameQuestion = await QuestionAboutTypedName(draft);
+        var question = $"{editQuestion} {nameQuestion}".Trim();
+        if (question.Length > 0 && question != answeredQuestion)
+            return Refuse(question) with { IsQuestion = true };
+
+        var outcome = await Send(draft with { Replaces = shownRevision }, Editing?.Id);
+        return await Answer(outcome, draft);
+    }
+
+    private async Task<PostAnswer> Answer(Outcome outcome, Draft draft)
+    {
+        if (outcome is Outcome.Recorded)
+        {
+            await Finish(draft.Text);
+            return new PostAnswer(Refusal: null, key);
+        }
+
+        if (outcome is not Outcome.Refused { Refusal: var refusal })
+            return Refuse("The hub can't confirm yet that this was saved.") with { IsUnsure = true };
+
+        var isKeyTaken = refusal == KernelRefusals.CommandIdReused || refusal == ThreadRefusals.PostIdTaken;
+        return isKeyTaken ? AnswerRepeat(isSameText: false) : Refuse(refusal.Sentence);
+    }
+
+    /// <summary>The draft's key belongs to a post by now, so the box gets a new one.</summary>
+    private PostAnswer AnswerRepeat(bool isSameText)
+    {
+        key = NewKey();
+        return new PostAnswer(isSameText ? null : AlreadyPosted, key);
+    }
+
+    private PostAnswer Refuse(string sentence) => new(sentence, key);
+
+    /// <summary>An edit sets its post's agreements aside, so one that changes nothing is not sent.</summary>
+    private bool IsUnchanged(Draft draft)
+    {
+        if (Editing is not { IsStanceOfEarlierText: false, Text: { } text })
+            return false;
+
+        var isSameText = text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length;
+        var hasNewStance = Mark != Stance.None && draft.Stance == Mark;
+        return isSameText && !hasNewStance;
+    }
+
+    /// <summary>The question names the other edit's version, so that she is asked again if there is yet another.</summary>
+    private string? QuestionAboutOtherEdit(Draft draft)
+    {
+        if (draft.Replaces is null || draft.Replaces == LatestRevision)
+            return null;
+
+        return $"You edited this post in another tab or on another device. Its version {LatestRevision + 1} is shown above. "
+            + $"To replace that, press {Labels.Button} again.";
+    }
+
+    /// <summary>A name that was typed after an @, but not picked from the list, tells nobody.</summary>
+    private async Task<string?> QuestionAboutTypedName(Draft draft)
+    {
+        var withoutMentions = draft.Text;
+        foreach (var person in await Mentioned(draft))
+            withoutMentions = withoutMentions.Replace($"@{person.Name}", "", StringComparison.Ordinal);
+
+        var earlierText = Editing?.Text?.Body ?? "";
+        var typed = TypedMention.Matches(withoutMentions).Select(match => match.Value);
+        var newName = typed.FirstOrDefault(name => !earlierText.Contains(name, StringComparison.Ordinal));
+        if (newName is null)
+            return null;
+
+        return $"“{newName}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @. "
+            + $"To send it as it is, press {Labels.Button} again.";
+    }
+
+    /// <summary>Returns the text that was posted under a key, or null. Another tab may have posted this box's own draft.</summary>
+    private async Task<string?> FinishIfPosted(string? draftKey)
+    {
+        if (draftKey == lastPosted.Key)
+            return lastPosted.Text;
+
+        var post = LatestView?.Invoke().Find(new PostId(draftKey ?? ""));
+        if (post is not { Revisions: [var first, ..] })
+            return null;
+
+        if (draftKey == key)
+            await Finish(first.Body);
+        return first.Body;
+    }
+
+    /// <summary>Removes the draft that is now a post, and starts a new one.</summary>
+    private async Task Finish(string text)
+    {
+        lastPosted = (key, text);
+        await IgnoreFailure(Drafts.PutAway(Place, Command));
+        key = NewKey();
+        preview = null;
+        notAttached = [];
+        fileNews = "";
+        StateHasChanged();
+    }
+
+    private async Task IgnoreFailure(Task savingDraft)
+    {
+        try
+        {
+            await savingDraft;
+        }
+        catch (Exception failure) // A failure to save a draft must not stop its post: the browser has the text too.
+        {
+            Logger.LogWarning(failure, "A draft could not be saved or deleted.");
+        }
+    }
+}

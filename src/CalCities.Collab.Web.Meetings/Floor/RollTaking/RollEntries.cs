@@ -1,0 +1,72 @@
+using CalCities.Collab.Live.Presses;
+
+namespace CalCities.Collab.Meetings.Floor.RollTaking;
+
+/// <summary>An entry on a roll call that the hub refused.</summary>
+/// <param name="Words">What was entered, such as "Yes" or "Undo".</param>
+internal sealed record RefusedEntry(int Vote, MemberId Seat, string Words, string Why);
+
+/// <summary>What came of the entries that were made on this page during roll calls. <see cref="CallingRoll"/> shows it.</summary>
+public sealed class RollEntries
+{
+    private readonly Dictionary<(int Vote, MemberId Seat), string?> lastAnswered = [];
+    private readonly Dictionary<(int Vote, MemberId Seat), Choice?> enteredChoices = [];
+    private readonly List<RefusedEntry> refused = [];
+    private int calledVote;
+
+    /// <summary>A refusal outlasts its vote, so that the clerk sees an entry that arrived after the close.</summary>
+    internal IReadOnlyList<RefusedEntry> Refused => refused;
+
+    /// <summary>Notes what came of a press. Any but an entry on the roll is ignored.</summary>
+    public void Note(AnsweredPress answered)
+    {
+        if (Describe(answered.Command) is not var (vote, seat, words))
+            return;
+
+        lastAnswered[(vote, seat)] = answered.Press.Id;
+        refused.RemoveAll(earlier => earlier.Vote == vote && earlier.Seat == seat);
+        if (answered.Refusal is null)
+            enteredChoices[(vote, seat)] = (answered.Command as MeetingCommand.EnterBallot)?.Choice;
+        else if (answered.Refusal != PressRefusals.NothingToUndo)
+            refused.Add(new RefusedEntry(vote, seat, answered.Press.Undoes is null ? words : "Undo", answered.Refusal.Sentence));
+    }
+
+    /// <summary>Forgets the refusals of earlier votes when a new roll call begins.</summary>
+    public void Follow(Room room)
+    {
+        if (room.RollCallToEnter is not { } vote || vote.Vote == calledVote)
+            return;
+
+        calledVote = vote.Vote;
+        refused.Clear();
+    }
+
+    internal void DismissRefusals() => refused.Clear();
+
+    /// <summary>The rows of the clerk's grid, in the order of the roll.</summary>
+    internal List<CallRow> Rows(Room room, int vote)
+    {
+        var awaited = room.View.Awaited.ToHashSet();
+        return [.. SharedRoll.Of(room).Seats.Select(seat => Row(room, vote, seat, awaited.Contains(seat.Holder)))];
+    }
+
+    private CallRow Row(Room room, int vote, MeetingSeat seat, bool isAwaited)
+    {
+        var key = (vote, seat.Holder);
+        var row = CallRow.Of(room, seat, isAwaited, enteredChoices.GetValueOrDefault(key));
+        row = row with { Answered = lastAnswered.GetValueOrDefault(key) };
+
+        var missed = refused.Find(entry => entry.Vote == vote && entry.Seat == seat.Holder);
+        return missed is null ? row : row with { IsRefused = true, Note = $"{missed.Words} not recorded" };
+    }
+
+    private static (int Vote, MemberId Seat, string Words)? Describe(ICommand command) => command switch
+    {
+        MeetingCommand.EnterBallot entry => (entry.Vote, entry.Seat, MeetingWords.Of(entry.Choice)),
+        MeetingCommand.CallAgain entry => (entry.Vote, entry.Seat, "No answer"),
+        MeetingCommand.MarkSilent entry => (entry.Vote, entry.Seat, "Not voting"),
+        MeetingCommand.TakeOutBallot entry => (entry.Vote, entry.Seat, "Undo"),
+        MeetingCommand.TakeBackSilence entry => (entry.Vote, entry.Seat, "Undo"),
+        _ => null,
+    };
+}

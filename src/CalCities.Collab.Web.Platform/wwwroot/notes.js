@@ -1,0 +1,38 @@
+// Messages that a script shows above the page, and the two helpers that write to the page.
+
+/** @param {string} tag @param {object} values */
+export const create = (tag, values) => Object.assign(document.createElement(tag), values);
+
+/**
+ * Changes an element's text only if it differs, because a screen reader would read the same words again.
+ * @param {Element} element
+ * @param {string} words
+ */
+export function setText(element, words) {
+    if (element.textContent !== words) element.textContent = words;
+}
+
+function listOfNotes() {
+    const list = document.getElementById('notes');
+    return list ?? document.body.appendChild(create('div', { id: 'notes', className: 'connection col' }));
+}
+
+/**
+ * Shows a message above the page until one of its buttons is pressed.
+ * @param {string} sentence
+ * @param {Record<string, () => void>} buttons What each button does, by its label.
+ */
+export function notify(sentence, buttons = { Dismiss() { } }) {
+    const note = create('div', { className: 'row', role: 'alert' });
+    listOfNotes().append(note);
+    note.append(create('p', { textContent: sentence, style: 'flex: 100%; margin: 0' }));
+    for (const [label, act] of Object.entries(buttons)) {
+        const button = create('button', { className: 'btn quiet', textContent: label });
+        button.addEventListener('click', () => {
+            note.remove();
+            act();
+        });
+        note.append(button);
+    }
+    return note;
+}

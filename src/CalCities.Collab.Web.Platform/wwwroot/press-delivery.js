@@ -1,0 +1,117 @@
+// Carries queued commands to the hub: over the circuit to a PressReceiver, or by HTTP to PressEndpoint until there is a circuit.
+import { call, pageIsShown } from './circuit.js';
+import { notify } from './notes.js';
+import { isLate, queueAt, rollQueueAt } from './press-queue.js';
+
+/**
+ * A command as Press.cs reads it.
+ * @typedef {object} Command
+ * @property {string} id
+ * @property {string} stream
+ * @property {string} kind
+ * @property {object} command Its fields.
+ * @property {string} [subject]
+ * @property {number} [seen]
+ * @property {string[]} [earlier]
+ * @property {string} [undoes]
+ */
+
+/** @typedef {import('./press-queue.js').Press} Press */
+
+// A circuit takes 32 KB at once, and a press with all its earlier ids has nearly one.
+const maxBatch = 30;
+
+const httpTimeout = 2500;
+const tooLate = 'It got no answer for half an hour. Check the page, then press again if it is missing.';
+
+/** @param {string} refusal */
+function isOnScreen(refusal) {
+    for (const shown of document.querySelectorAll('.refusal')) {
+        const { x, y, height } = shown.getBoundingClientRect();
+        const isUncovered = document.elementFromPoint(x + 20, y + height / 2) === shown;
+        if (shown.textContent === refusal && isUncovered) return true;
+    }
+    return false;
+}
+
+/** Shows the hub's sentences about the first presses, each once. @param {Press[]} presses @param {string[]} sentences */
+function showRefusals(presses, sentences) {
+    const messages = new Set();
+    for (const [place, sentence] of sentences.entries()) {
+        if (sentence && !isOnScreen(sentence)) messages.add(`${presses[place].name}: ${sentence}`);
+    }
+    for (const message of messages) notify(message);
+}
+
+/**
+ * Wraps a way of sending, so that a press which has waited too long is given up instead.
+ * @param {import('./press-queue.js').Send} send
+ * @returns {import('./press-queue.js').Send}
+ */
+const unlessLate = send => async presses => {
+    if (!isLate(presses[0])) return send(presses);
+    showRefusals(presses, [tooLate]);
+    return 1;
+};
+
+/**
+ * Sends a stream's presses to its PressReceiver, which calls this once it is live.
+ * @param {HTMLElement} root
+ * @param {import('./circuit.js').Owner} receiver
+ */
+export async function deliverTo(root, receiver) {
+    const stream = root.dataset.stream ?? '';
+    await pageIsShown;
+
+    /** @type {import('./press-queue.js').Send} */
+    async function sendBatch(presses) {
+        const commands = presses.slice(0, maxBatch).map(press => press.command);
+        const sentences = await call(receiver, 'ReceivePresses', commands);
+        showRefusals(presses, sentences);
+        return sentences.length;
+    }
+
+    const disconnectButtons = queueAt(stream).connect(unlessLate(sendBatch));
+    // A roll's entries are never given up: each names its vote, so it can't count in another.
+    const disconnectRoll = rollQueueAt(stream).connect(sendBatch);
+
+    function stop() {
+        disconnectButtons();
+        disconnectRoll();
+        removeEventListener('beforeresume', stop);
+    }
+
+    // A paused page resumes with a new circuit, and so with a new receiver.
+    addEventListener('beforeresume', stop);
+    return { stop };
+}
+
+/** True if the hub recorded the command. @param {Command} command */
+async function postCommand(command) {
+    const tokenName = '__RequestVerificationToken';
+    const body = new URLSearchParams({
+        press: JSON.stringify(command),
+        member: document.documentElement.dataset.member ?? '',
+        [tokenName]: document.querySelector(`[name="${tokenName}"]`)?.getAttribute('value') ?? '',
+    });
+    const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(httpTimeout) });
+    return answer.status === 204;
+}
+
+/**
+ * Sends a stream's presses by HTTP, one at a time, until the page is live.
+ * @param {string} stream
+ * @param {(press: Press) => void} showRecorded
+ */
+export function deliverByHttp(stream, showRecorded) {
+    /** @type {import('./press-queue.js').Send} */
+    async function sendFirst([press]) {
+        const isRecorded = await postCommand(press.command);
+        if (!isRecorded) return 0;
+        showRecorded(press);
+        return 1;
+    }
+
+    const disconnect = queueAt(stream).connect(unlessLate(sendFirst));
+    addEventListener('live', disconnect);
+}
