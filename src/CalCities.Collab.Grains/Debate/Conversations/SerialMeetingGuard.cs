@@ -4,62 +4,106 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Conversations;
 
 /// <summary>
-/// Stands in the dispatcher before every act by which a council member would say something to others: the council's part in that conversation counts
-/// it first (Gov. Code 54952.2). People without a council, and councils whose size nobody has given, pass.
+/// Counts a council member into a conversation before what they say is delivered, so that a majority of their council can't discuss
+/// a subject outside a public meeting (Gov. Code 54952.2). It lets through people without a council, and councils of unknown size.
 /// </summary>
 internal sealed class SerialMeetingGuard : IConversationGuard
 {
-    public async Task<ConversationEntry> Enter(IGuardDispatcher dispatcher, Actor.Person person, ConversationTopic topic, CommandId act)
+    private const string PolicyName = "serial-meeting-guard";
+
+    public async Task<ConversationEntry> Enter(
+        IGuardDispatcher dispatcher, Actor.Person person, ConversationTopic topic, CommandId act)
     {
-        if (person.Profile.Body is not { } body
-            || await dispatcher.Ask(new StreamId("city", body.City.Value)) is not { Fact: CityFact city } || !city.Bodies.TryGetValue(body.Name, out var size))
+        if (person.Profile.Body is not { } body)
             return ConversationEntry.Free;
-        var mode = topic.Group is { } id && await dispatcher.Ask(id.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
+        var knownCity = await dispatcher.Ask(new StreamId("city", body.City.Value));
+        if (knownCity.Fact is not CityFact city || !city.Bodies.TryGetValue(body.Name, out var size))
+            return ConversationEntry.Free;
+
+        // The strictest mode applies where no group has chosen one.
+        var knownGroup = topic.Group is { } groupId ? await dispatcher.Ask(groupId.Stream) : null;
+        var mode = knownGroup?.Fact is GroupFact group ? group.Guard : GuardMode.Hold;
+
         var conversation = ConversationId.Of(body, topic.Subject);
         var enter = new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act);
         var outcome = await Send(dispatcher, conversation, person, enter);
-        if (outcome is Outcome.Refused
-            && await FormerMembers(dispatcher, (ConversationFact?)(await dispatcher.Ask(conversation.Stream)).Fact, person) is [_, ..] gone)
-            outcome = await Send(dispatcher, conversation, person, enter with { FormerMembers = gone });
-        if (outcome is Outcome.Refused refused && body.Name == LocalBody.Council && city.IsCouncilAssumed)
+        if (outcome is Outcome.Refused)
+        {
+            // The refusal may have counted people who have left the council, so it is tried once more without them.
+            var atRefusal = await dispatcher.Ask(conversation.Stream);
+            var formerMembers = await FindFormerMembers(dispatcher, (ConversationFact?)atRefusal.Fact, person);
+            if (!formerMembers.IsEmpty)
+                outcome = await Send(dispatcher, conversation, person, enter with { FormerMembers = formerMembers });
+        }
+
+        var isSizeAssumed = body.Name == LocalBody.Council && city.IsCouncilAssumed;
+        if (outcome is Outcome.Refused refused && isSizeAssumed)
             outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, size));
         if (outcome is not Outcome.Recorded)
-            return new ConversationEntry(outcome, null, null);
+            return new ConversationEntry(Stopped: outcome, Fact: null, ToSettle: null);
 
-        var known = (ConversationFact?)(await dispatcher.Ask(conversation.Stream)).Fact;
-        var noted = mode == GuardMode.Off || (mode == GuardMode.Warn && known?.Warned.Contains(person.Member.Value) is true);
-        ImmutableArray<MemberId> fellows = noted ? [] : [.. Others(known, person).Except(await FormerMembers(dispatcher, known, person))];
-        return new ConversationEntry(null,
-            fellows.IsEmpty ? null : new KnownFact(conversation.Stream, 0, new CouncilColleagues(fellows, mode == GuardMode.Warn)),
-            known?.Parts.GetValueOrDefault(person.Member.Value) is { Stays: false } ? conversation.Stream : null);
+        // A member's first act counts only provisionally, until Settle says whether it was recorded.
+        var afterEntering = await dispatcher.Ask(conversation.Stream);
+        var participants = (ConversationFact?)afterEntering.Fact;
+        var isProvisional = participants?.Parts.GetValueOrDefault(person.Member.Value) is { Stays: false };
+        StreamId? toSettle = isProvisional ? conversation.Stream : null;
+        if (MayAnswerColleagues(mode, participants, person))
+            return new ConversationEntry(Stopped: null, Fact: null, toSettle);
+
+        // The decider is told which colleagues take part, so that it can refuse a direct answer to one of them.
+        var formerColleagues = await FindFormerMembers(dispatcher, participants, person);
+        ImmutableArray<MemberId> colleagues = [.. OtherParticipants(participants, person).Except(formerColleagues)];
+        if (colleagues.IsEmpty)
+            return new ConversationEntry(Stopped: null, Fact: null, toSettle);
+
+        var fact = new CouncilColleagues(colleagues, Warns: mode == GuardMode.Warn);
+        return new ConversationEntry(Stopped: null, new KnownFact(conversation.Stream, Version: 0, fact), toSettle);
     }
 
     public async Task Settle(IGuardDispatcher dispatcher, Actor.Person person, StreamId conversation, CommandId act, Outcome outcome)
     {
-        // Whose outcome nobody knows goes on counting: too careful, never too lax.
+        // An act whose outcome is unknown goes on counting, because it may have been recorded.
+        var id = new ConversationId(conversation.Key);
         if (outcome is Outcome.Recorded)
-            await Send(dispatcher, new ConversationId(conversation.Key), person, new ConversationCommand.Stay(person.Member, act));
+            await Send(dispatcher, id, person, new ConversationCommand.Stay(person.Member, act));
         else if (outcome is Outcome.Refused)
-            await Send(dispatcher, new ConversationId(conversation.Key), person, new ConversationCommand.Leave(person.Member, act));
+            await Send(dispatcher, id, person, new ConversationCommand.Leave(person.Member, act));
     }
 
-    private static IEnumerable<MemberId> Others(ConversationFact? known, Actor.Person person) =>
-        (known?.Parts.Keys ?? []).Select(key => new MemberId(key)).Where(member => member != person.Member);
+    private static bool MayAnswerColleagues(GuardMode mode, ConversationFact? participants, Actor.Person person)
+    {
+        var hasReadWarning = participants is not null && participants.Warned.Contains(person.Member.Value);
+        return mode == GuardMode.Off || (mode == GuardMode.Warn && hasReadWarning);
+    }
 
-    /// <summary>Who took part and has left this person's body since. A suspended account has no fact, and goes on counting.</summary>
-    private static async Task<ImmutableArray<MemberId>> FormerMembers(IGuardDispatcher dispatcher, ConversationFact? known,
-        Actor.Person person)
+    private static IEnumerable<MemberId> OtherParticipants(ConversationFact? participants, Actor.Person person)
+    {
+        var keys = participants?.Parts.Keys ?? [];
+        return keys.Select(key => new MemberId(key)).Where(member => member != person.Member);
+    }
+
+    /// <summary>Finds participants who have left this person's council. A suspended account has no fact, so it still counts.</summary>
+    private static async Task<ImmutableArray<MemberId>> FindFormerMembers(
+        IGuardDispatcher dispatcher, ConversationFact? participants, Actor.Person person)
     {
         List<MemberId> former = [];
-        foreach (var member in Others(known, person))
+        foreach (var member in OtherParticipants(participants, person))
         {
-            if (await dispatcher.Ask(member.Stream) is { Fact: MemberFact fact } && fact.Profile.Body != person.Profile.Body)
+            var known = await dispatcher.Ask(member.Stream);
+            if (known.Fact is MemberFact account && account.Profile.Body != person.Profile.Body)
                 former.Add(member);
         }
+
         return [.. former];
     }
 
-    /// <summary>Under an id of its own each time: the act's own id in the command is what makes it count once, and a refused act may be tried again.</summary>
-    private static Task<Outcome> Send(IGuardDispatcher dispatcher, ConversationId to, Actor.Person person, ConversationCommand command) =>
-        dispatcher.Send(to.Stream, new CommandId($"{CommandId.PolicyPrefix}serial-meeting-guard:{Guid.NewGuid():N}"), command, new Actor.Policy("serial-meeting-guard", person.Member));
+    /// <summary>
+    /// Each command gets a new id, so that a refused act can be tried again. The act still counts only once, because its own id is
+    /// inside the command.
+    /// </summary>
+    private static Task<Outcome> Send(IGuardDispatcher dispatcher, ConversationId to, Actor.Person person, ConversationCommand command)
+    {
+        var id = new CommandId($"{CommandId.PolicyPrefix}{PolicyName}:{Guid.NewGuid():N}");
+        return dispatcher.Send(to.Stream, id, command, new Actor.Policy(PolicyName, person.Member));
+    }
 }

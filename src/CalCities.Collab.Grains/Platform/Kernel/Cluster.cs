@@ -33,7 +33,8 @@ public static class Cluster
         services.AddHostedService(provider => provider.GetRequiredService<AppendChannel>());
         services.AddSingleton<IAudit, Audit>();
         services.AddFileStore();
-        services.AddSingleton<TokenBuckets>().AddSingleton<CommandDispatcher>();
+        services.AddSingleton<TokenBuckets>().AddSingleton<StreamGrains>();
+        services.AddSingleton<CommandRouter>().AddSingleton<CommandDispatcher>();
         services.AddSingleton<IGuestDispatcher>(provider => provider.GetRequiredService<CommandDispatcher>());
         services.AddSingleton<ICommandDispatcher>(provider => provider.GetRequiredService<CommandDispatcher>());
         services.Add(PartsOfSlices);

@@ -2,13 +2,12 @@ using System.Diagnostics;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.Logging;
 using Orleans.Concurrency;
-using static CalCities.Collab.Kernel.RuleFailedException;
 
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
-/// The base of every aggregate. A command is checked for being a repeat, decided, folded and queued in one turn, and answered after its
-/// commit. Commands that arrive during an append are decided against the tentative state, and go into the next append together.
+/// The base of every aggregate. A command is checked for being a repeat, decided, folded and queued in one turn, and answered
+/// after its commit. Commands that arrive during an append are decided against the tentative state, and share the next append.
 /// </summary>
 [Reentrant]
 internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(GrainLog log, TimeProvider clock)
@@ -21,42 +20,46 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     /// <summary>With this many events queued, a command's outcome is unknown at once, and the dispatcher tries again.</summary>
     private const int MaxQueued = 5_000;
 
-    private readonly Dictionary<CommandId, AcceptedCommand> accepted = [];
+    private readonly Dictionary<CommandId, AcceptedCommand> acceptedCommands = [];
     private readonly Followers<IFollower<TEvent>> followers = new(clock);
-    private readonly List<(Recorded<TEvent> Recorded, NewEvent Row)> queue = [];
+    private readonly List<QueuedEvent> queue = [];
     private StreamId stream;
-    private TState tentative = TDecider.Initial, committed = TDecider.Initial;
-    private long tentativeVersion, committedVersion, committedPosition;
-    private DateTimeOffset lastTime;
-    private bool isAppending, hasFailed;
 
-    /// <summary>The result of the next append. Its waiters continue in the turn that completes it, and only send their answers.</summary>
+    // The committed state has only the events that are in the log. Facts and versions for others come from it.
+    private TState committedState = TDecider.Initial;
+    private long committedVersion;
+    private long committedPosition;
+
+    // The tentative state also has the events that are queued or being appended. Commands are decided against it.
+    private TState tentativeState = TDecider.Initial;
+    private long tentativeVersion;
+
+    private DateTimeOffset lastEventTime;
+    private bool isAppending;
+    private bool hasAppendFailed;
+
+    /// <summary>
+    /// The next append's result is true if it commits. Its waiters continue in the turn that completes it, and only send their
+    /// answers.
+    /// </summary>
     private TaskCompletionSource<bool> nextAppend = new();
 
-    /// <summary>True once everything queued so far has committed; false if that is unknown.</summary>
-    private Task<bool> settled = Task.FromResult(true);
+    /// <summary>
+    /// This task gives true once everything queued so far has committed, and false if that is unknown. Even a refusal waits for
+    /// it, because the refusal may rest on a tentative event.
+    /// </summary>
+    private Task<bool> queuedEventsCommitted = Task.FromResult(true);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         var id = this.GetGrainId();
         stream = StreamId.Parse($"{id.Type}/{id.Key}");
-        while (await log.Store.ReadAfter(stream, committedVersion, cancellationToken) is { IsEmpty: false } page)
-        {
-            foreach (var stored in page)
-                Apply(stored.Read<TEvent>(log.Kinds));
-        }
+        await LoadEvents(cancellationToken);
+        await LoadCommands(cancellationToken);
 
-        foreach (var command in await log.Store.ReadCommands(stream, cancellationToken))
-        {
-            // Another activation appended between the two reads.
-            if (command.Version > committedVersion)
-                throw new StreamGrewException($"{stream} grew while it was read; the next call starts from the log.");
-            accepted[command.Command] = new(command.Fingerprint, command.Version) { Position = command.Position };
-            committedPosition = Math.Max(committedPosition, command.Position);
-        }
-
-        (tentative, tentativeVersion) = (committed, committedVersion);
-        OnCommitted(committed, committedVersion);
+        tentativeState = committedState;
+        tentativeVersion = committedVersion;
+        OnCommitted(committedState, committedVersion);
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
@@ -65,51 +68,52 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return Task.CompletedTask;
     }
 
-    /// <summary>Called with the committed state when the grain is activated, and after each append.</summary>
-    protected virtual void OnCommitted(TState state, long version)
-    {
-    }
-
     public async Task<Outcome> Execute(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
     {
-        if (hasFailed || queue.Count >= MaxQueued)
+        if (hasAppendFailed || queue.Count >= MaxQueued)
             return new Outcome.Unknown();
 
-        var fingerprint = Guard(() => log.Kinds.Fingerprint(command));
-        if (accepted.TryGetValue(id, out var first))
-        {
-            if (!await settled)
-                return new Outcome.Unknown();
-            var isRepeat = first.Fingerprint.AsSpan().SequenceEqual(fingerprint);
-            return isRepeat ? new Outcome.Recorded(first.Version, first.Position) : new Outcome.Refused(KernelRefusals.CommandIdReused);
-        }
+        // A repeated id gets the answer of its first command, and is not decided again.
+        var fingerprint = RuleFailedException.Guard(() => log.Kinds.Fingerprint(command));
+        if (acceptedCommands.TryGetValue(id, out var earlier))
+            return await queuedEventsCommitted ? AnswerRepeat(earlier, fingerprint) : new Outcome.Unknown();
 
-        var context = ContextFor(actor, facts);
+        var context = CreateContext(actor, facts);
         var decision = Decide(command, context);
         if (decision.Refusal is { } refusal)
-            return await settled ? new Outcome.Refused(refusal) : new Outcome.Unknown();
-        if (decision.Events.IsEmpty)
-            return await settled ? new Outcome.Recorded(committedVersion, committedPosition) : new Outcome.Unknown();
+            return await queuedEventsCommitted ? new Outcome.Refused(refusal) : new Outcome.Unknown();
 
-        first = Enqueue(id, fingerprint, decision.Events, context);
+        // A decision without events means that everything is already as the command asks.
+        if (decision.Events.IsEmpty)
+            return await queuedEventsCommitted ? new Outcome.Recorded(committedVersion, committedPosition) : new Outcome.Unknown();
+
+        var accepted = Enqueue(id, fingerprint, decision.Events, context);
         using var span = Tracing.StartInGrain("commit", stream);
-        first.Span = span?.Id;
-        return span.Report(await settled ? new Outcome.Recorded(first.Version, first.Position) : new Outcome.Unknown());
+        accepted.Span = span?.Id;
+
+        var isCommitted = await queuedEventsCommitted;
+        Outcome outcome = isCommitted ? new Outcome.Recorded(accepted.Version, accepted.Position) : new Outcome.Unknown();
+        return span.Report(outcome);
     }
 
     public async Task<Outcome?> Validate(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
     {
-        if (hasFailed)
+        if (hasAppendFailed)
             return new Outcome.Unknown();
-        if (accepted.ContainsKey(id) || Decide(command, ContextFor(actor, facts)).Refusal is not { } refusal)
+        if (acceptedCommands.ContainsKey(id))
             return null;
-        return await settled ? new Outcome.Refused(refusal) : new Outcome.Unknown();
+
+        var decision = Decide(command, CreateContext(actor, facts));
+        if (decision.Refusal is not { } refusal)
+            return null;
+        return await queuedEventsCommitted ? new Outcome.Refused(refusal) : new Outcome.Unknown();
     }
 
     public async Task<StreamPage<TEvent>> ReadAfter(long version)
     {
         var page = await log.Store.ReadAfter(stream, version);
-        return new([.. page.Select(stored => stored.Read<TEvent>(log.Kinds))], committedVersion);
+        ImmutableArray<Recorded<TEvent>> events = [.. page.Select(stored => stored.Read<TEvent>(log.Kinds))];
+        return new StreamPage<TEvent>(events, committedVersion);
     }
 
     public Task<long> CommittedVersion() => Task.FromResult(committedVersion);
@@ -132,46 +136,88 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return Task.CompletedTask;
     }
 
-    public Task<KnownFact> GetFact() => Task.FromResult(new KnownFact(stream, committedVersion, Guard(() => TDecider.GetFact(committed))));
-
-    public async Task<KnownFact> GetSettledFact() =>
-        await settled ? await GetFact() : throw new StreamGrewException($"{stream} may have grown; the next call starts from the log.");
-
-    public Task<string?> SpanOf(CommandId command) => Task.FromResult(accepted.GetValueOrDefault(command)?.Span);
-
-    private DecisionContext ContextFor(Actor actor, ImmutableArray<KnownFact> facts)
+    public Task<KnownFact> GetFact()
     {
+        var fact = RuleFailedException.Guard(() => TDecider.GetFact(committedState));
+        return Task.FromResult(new KnownFact(stream, committedVersion, fact));
+    }
+
+    public async Task<KnownFact> GetSettledFact()
+    {
+        var isCommitted = await queuedEventsCommitted;
+        if (!isCommitted)
+            throw new StreamGrewException($"{stream} may have grown; the next call starts from the log.");
+        return await GetFact();
+    }
+
+    public Task<string?> SpanOf(CommandId command) => Task.FromResult(acceptedCommands.GetValueOrDefault(command)?.Span);
+
+    /// <summary>Called with the committed state when the grain is activated, and after each append.</summary>
+    protected virtual void OnCommitted(TState state, long version)
+    {
+    }
+
+    private static Outcome AnswerRepeat(AcceptedCommand earlier, byte[] fingerprint)
+    {
+        var isSameCommand = earlier.Fingerprint.AsSpan().SequenceEqual(fingerprint);
+        if (!isSameCommand)
+            return new Outcome.Refused(KernelRefusals.CommandIdReused);
+        return new Outcome.Recorded(earlier.Version, earlier.Position);
+    }
+
+    private DecisionContext CreateContext(Actor actor, ImmutableArray<KnownFact> facts)
+    {
+        // A clock that was set back must not date an event before the last one.
         var now = clock.GetUtcNow();
-        return new(actor, now > lastTime ? now : lastTime, facts) { To = stream };
+        var time = now > lastEventTime ? now : lastEventTime;
+        return new DecisionContext(actor, time, facts) { To = stream };
     }
 
     private Decision<TEvent> Decide(TCommand command, DecisionContext context)
     {
         using var span = Tracing.StartInGrain("decide", stream);
-        return Guard(() => TDecider.Decide(tentative, command, context));
+        return RuleFailedException.Guard(() => TDecider.Decide(tentativeState, command, context));
     }
 
-    /// <summary>If an event can't be folded or serialized, nothing is queued and the state stays as it was.</summary>
+    /// <summary>Folds a command's events into the tentative state, and queues them for the next append.</summary>
     private AcceptedCommand Enqueue(CommandId id, byte[] fingerprint, ImmutableArray<TEvent> events, DecisionContext context)
     {
-        var (state, version, actor, time) = (tentative, tentativeVersion, context.Actor.NameInLog, context.Time);
-        List<(Recorded<TEvent>, NewEvent)> entries = new(events.Length);
-        foreach (var (part, e) in events.Index())
+        // The loop changes only locals, so nothing is queued if an event can't be serialized or folded.
+        var state = tentativeState;
+        var version = tentativeVersion;
+        var actor = context.Actor.NameInLog;
+        var newEvents = new List<QueuedEvent>(events.Length);
+        for (var part = 0; part < events.Length; part++)
         {
-            var recorded = new Recorded<TEvent>(stream, ++version, 0, id, part, actor, time, e);
-            var (kind, body) = Guard(() => (log.Kinds.NameOf(e), Kinds.Write(e)));
+            version++;
+            var recorded = new Recorded<TEvent>(stream, version, Position: 0, id, part, actor, context.Time, events[part]);
+            var row = Serialize(recorded, fingerprint);
             state = Fold(state, recorded);
-            entries.Add((recorded, new NewEvent(kind, body, id, part, part == 0 ? fingerprint : null, actor, time)));
+            newEvents.Add(new QueuedEvent(recorded, row));
         }
 
-        (tentative, tentativeVersion, lastTime) = (state, version, time);
-        var command = accepted[id] = new(fingerprint, version);
-        queue.AddRange(entries);
-        settled = nextAppend.Task;
+        tentativeState = state;
+        tentativeVersion = version;
+        lastEventTime = context.Time;
+
+        var accepted = new AcceptedCommand(fingerprint, version);
+        acceptedCommands[id] = accepted;
+        queue.AddRange(newEvents);
+        queuedEventsCommitted = nextAppend.Task;
         if (!isAppending)
             _ = AppendUntilEmpty();
-        return command;
+        return accepted;
     }
+
+    /// <summary>Only a command's first event is stored with the command's fingerprint.</summary>
+    private NewEvent Serialize(Recorded<TEvent> recorded, byte[] fingerprint) => RuleFailedException.Guard(() => new NewEvent(
+        Kind: log.Kinds.NameOf(recorded.Event),
+        Body: Kinds.Write(recorded.Event),
+        recorded.Command,
+        recorded.Part,
+        Fingerprint: recorded.Part == 0 ? fingerprint : null,
+        recorded.Actor,
+        recorded.Time));
 
     private async Task AppendUntilEmpty()
     {
@@ -180,23 +226,20 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         {
             // Calls that are already waiting for a turn are decided first, and share this append.
             await Task.Yield();
-            var (batch, result) = (queue.ToArray(), nextAppend);
+
+            var batch = queue.ToArray();
+            var thisAppend = nextAppend;
             queue.Clear();
             nextAppend = new();
             try
             {
                 await Append(batch);
-                result.SetResult(true);
+                thisAppend.SetResult(true);
             }
             catch (Exception failure) // Only the log knows what was recorded, so this activation ends.
             {
-                log.Logger.LogError(
-                    failure, "{Stream} stops at version {Version}; the next call starts from the log.", stream, committedVersion);
-                hasFailed = true;
-                queue.Clear();
-                followers.Notify(follower => follower.Left(stream));
-                DeactivateOnIdle();
-                result.SetResult(false);
+                DeactivateAfterFailure(failure);
+                thisAppend.SetResult(false);
                 nextAppend.SetResult(false);
             }
         }
@@ -204,39 +247,84 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         isAppending = false;
     }
 
-    private async Task Append((Recorded<TEvent> Recorded, NewEvent Row)[] batch)
+    /// <summary>Commits a batch, folds it into the committed state, and sends it to the hosts that show this stream.</summary>
+    private async Task Append(QueuedEvent[] batch)
     {
-        var position = await log.Channel.Append(new StreamAppend(stream, committedVersion, [.. batch.Select(entry => entry.Row)]))
+        var append = new StreamAppend(stream, ExpectedVersion: committedVersion, [.. batch.Select(queued => queued.Row)]);
+        var firstPosition = await log.Channel.Append(append)
             ?? throw new InvalidOperationException($"{stream} was appended to from elsewhere after version {committedVersion}.");
-        var events = batch.Select((entry, i) => entry.Recorded with { Position = position + i }).ToImmutableArray();
+
+        var events = batch.Select((queued, index) => queued.Recorded with { Position = firstPosition + index }).ToImmutableArray();
         foreach (var recorded in events)
         {
-            Apply(recorded);
-            accepted[recorded.Command].Position = recorded.Position;
+            ApplyCommitted(recorded);
+            acceptedCommands[recorded.Command].Position = recorded.Position;
         }
 
         followers.Notify(follower => follower.Advanced(stream, events));
-        OnCommitted(committed, committedVersion);
+        OnCommitted(committedState, committedVersion);
     }
 
-    private void Apply(Recorded<TEvent> recorded)
+    private void DeactivateAfterFailure(Exception failure)
+    {
+        log.Logger.LogError(
+            failure, "{Stream} stops at version {Version}; the next call starts from the log.", stream, committedVersion);
+        hasAppendFailed = true;
+        queue.Clear();
+        followers.Notify(follower => follower.Left(stream));
+        DeactivateOnIdle();
+    }
+
+    private async Task LoadEvents(CancellationToken cancel)
+    {
+        while (true)
+        {
+            var page = await log.Store.ReadAfter(stream, committedVersion, cancel);
+            if (page.IsEmpty)
+                return;
+            foreach (var stored in page)
+                ApplyCommitted(stored.Read<TEvent>(log.Kinds));
+        }
+    }
+
+    private async Task LoadCommands(CancellationToken cancel)
+    {
+        var commands = await log.Store.ReadCommands(stream, cancel);
+        foreach (var stored in commands)
+        {
+            // Another activation has appended since the events were read.
+            if (stored.Version > committedVersion)
+                throw new StreamGrewException($"{stream} grew while it was read; the next call starts from the log.");
+
+            acceptedCommands[stored.Command] = new AcceptedCommand(stored.Fingerprint, stored.Version) { Position = stored.Position };
+            committedPosition = Math.Max(committedPosition, stored.Position);
+        }
+    }
+
+    private void ApplyCommitted(Recorded<TEvent> recorded)
     {
         if (recorded.Version != committedVersion + 1)
             throw new UnreachableException($"{stream} has a gap before version {recorded.Version}.");
-        committed = Fold(committed, recorded);
-        (committedVersion, committedPosition, lastTime) = (recorded.Version, recorded.Position, recorded.Time);
+
+        committedState = Fold(committedState, recorded);
+        committedVersion = recorded.Version;
+        committedPosition = recorded.Position;
+        lastEventTime = recorded.Time;
     }
 
-    private static TState Fold(TState state, Recorded<TEvent> recorded) => Guard(() => TDecider.Fold(state, recorded));
+    private static TState Fold(TState state, Recorded<TEvent> recorded) =>
+        RuleFailedException.Guard(() => TDecider.Fold(state, recorded));
 
-    /// <summary>What a repeat of the command is compared to and answered with, and the span of its commit if that was traced.</summary>
+    /// <summary>An event waits for its append in two forms: the one that is folded, and the row that is stored.</summary>
+    private readonly record struct QueuedEvent(Recorded<TEvent> Recorded, NewEvent Row);
+
+    /// <summary>An accepted command is remembered so that a repeat can be compared to it, and get the same answer.</summary>
     private sealed record AcceptedCommand(byte[] Fingerprint, long Version)
     {
+        /// <summary>The position of its last event in the log is known only after the commit.</summary>
         public long Position { get; set; }
+
+        /// <summary>The id of its commit's span; null if that wasn't traced.</summary>
         public string? Span { get; set; }
     }
 }
-
-/// <summary>A stream was appended to while an activation read it: the next call starts from the log.</summary>
-[GenerateSerializer, Alias("kernel.stream-grew")]
-internal sealed class StreamGrewException(string message) : Exception(message);

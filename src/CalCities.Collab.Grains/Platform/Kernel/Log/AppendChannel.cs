@@ -4,48 +4,36 @@ using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.Kernel.Log;
 
-/// <summary>The host's one way into the log: whatever its grains have queued meanwhile goes in one transaction (group commit over all grains).</summary>
+/// <summary>
+/// The host's one way into the log. It does group commit: the appends that its grains queue during one transaction go into the
+/// next one together.
+/// </summary>
 internal sealed class AppendChannel(IEventStore store, ILogger<AppendChannel> logger) : BackgroundService
 {
-    /// <summary>Bounds one transaction: beyond some thousand rows a bigger one is no faster, and the others wait longer for it.</summary>
+    /// <summary>A larger transaction is no faster for each row, and makes the other grains wait longer.</summary>
     public const int MaxEventsPerTransaction = 2_000;
 
-    /// <summary>Each grain has one append under way at most, so this bounds the grains that write at once; more wait their turn.</summary>
+    /// <summary>A grain has one append under way at most, so this many grains can write at once. Others wait.</summary>
     private const int MaxQueued = 10_000;
 
-    private readonly Channel<Item> queue = Channel.CreateBounded<Item>(new BoundedChannelOptions(MaxQueued) { SingleReader = true });
+    private readonly Channel<PendingAppend> queue =
+        Channel.CreateBounded<PendingAppend>(new BoundedChannelOptions(MaxQueued) { SingleReader = true });
 
-    /// <summary>Called after a commit with the position of its last event: a hint for whoever reads the global feed. Must not wait or throw.</summary>
+    /// <summary>
+    /// This callback gets the position of each commit's last event, as a hint for readers of the whole log. It must not wait or
+    /// throw.
+    /// </summary>
     public Action<long> Committed { get; set; } = _ => { };
 
-    /// <summary>Appends; the answer is the position of the first event, or null on a conflict. A throw means: not known what is recorded.</summary>
+    /// <summary>
+    /// Appends to a stream, and returns the position of the first event, or null on a conflict. After an exception it is unknown
+    /// what was recorded.
+    /// </summary>
     public async Task<long?> Append(StreamAppend append)
     {
-        var item = new Item(append);
-        await queue.Writer.WriteAsync(item);
-        return await item.Done.Task;
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        // Not cancelled by stopping: what grains queued while the host stops is still written or answered.
-        while (await queue.Reader.WaitToReadAsync(CancellationToken.None))
-        {
-            var batch = Drain();
-            try
-            {
-                var positions = await store.Append([.. batch.Select(item => item.Append)], CancellationToken.None);
-                for (var i = 0; i < batch.Count; i++)
-                    batch[i].Done.SetResult(positions[i]);
-                Complete(batch, positions);
-            }
-            catch (Exception failure) // Whatever it was, nobody knows what is recorded, and every caller must hear so.
-            {
-                logger.LogError(failure, "An append of {Streams} streams failed; its outcome is unknown.", batch.Count);
-                foreach (var item in batch)
-                    item.Done.TrySetException(failure);
-            }
-        }
+        var pending = new PendingAppend(append);
+        await queue.Writer.WriteAsync(pending);
+        return await pending.FirstPosition.Task;
     }
 
     public override Task StopAsync(CancellationToken cancellationToken)
@@ -54,35 +42,72 @@ internal sealed class AppendChannel(IEventStore store, ILogger<AppendChannel> lo
         return base.StopAsync(cancellationToken);
     }
 
-    private List<Item> Drain()
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        List<Item> batch = [];
-        HashSet<StreamId> streams = [];
-        var events = 0;
-        while (queue.Reader.TryPeek(out var next) && (batch.Count == 0 || events + next.Append.Events.Length <= MaxEventsPerTransaction)
-            && streams.Add(next.Append.Stream) && queue.Reader.TryRead(out next))
+        // The loop ignores the stopping token, so that appends that are queued when the host stops are still answered.
+        while (await queue.Reader.WaitToReadAsync(CancellationToken.None))
         {
+            var batch = TakeBatch();
+            try
+            {
+                ImmutableArray<StreamAppend> appends = [.. batch.Select(pending => pending.Append)];
+                var firstPositions = await store.Append(appends, CancellationToken.None);
+                for (var i = 0; i < batch.Count; i++)
+                    batch[i].FirstPosition.SetResult(firstPositions[i]);
+                AnnounceCommit(batch, firstPositions);
+            }
+            catch (Exception failure) // Any failure leaves it unknown what was recorded, and every caller must be told.
+            {
+                logger.LogError(failure, "An append of {Streams} streams failed; its outcome is unknown.", batch.Count);
+                foreach (var pending in batch)
+                    pending.FirstPosition.TrySetException(failure);
+            }
+        }
+    }
+
+    /// <summary>Takes appends in order, as long as they fit into one transaction. The first is taken whatever its size.</summary>
+    private List<PendingAppend> TakeBatch()
+    {
+        List<PendingAppend> batch = [];
+        HashSet<StreamId> streams = [];
+        var eventCount = 0;
+        while (queue.Reader.TryPeek(out var next))
+        {
+            var isTooLarge = batch.Count > 0 && eventCount + next.Append.Events.Length > MaxEventsPerTransaction;
+            var repeatsStream = streams.Contains(next.Append.Stream);
+            if (isTooLarge || repeatsStream)
+                break;
+
+            // The queue has no other reader, so this removes the append that was peeked at.
+            queue.Reader.TryRead(out _);
             batch.Add(next);
-            events += next.Append.Events.Length;
+            streams.Add(next.Append.Stream);
+            eventCount += next.Append.Events.Length;
         }
 
         return batch;
     }
 
-    private void Complete(List<Item> batch, ImmutableArray<long?> positions)
+    private void AnnounceCommit(List<PendingAppend> batch, ImmutableArray<long?> firstPositions)
     {
-        var head = 0L;
+        var highestPosition = 0L;
         for (var i = 0; i < batch.Count; i++)
-            if (positions[i] is { } first)
-                head = Math.Max(head, first + batch[i].Append.Events.Length - 1);
-        if (head > 0)
-            Committed(head);
+        {
+            // An append that met a conflict has no position.
+            if (firstPositions[i] is not { } firstPosition)
+                continue;
+            var lastPosition = firstPosition + batch[i].Append.Events.Length - 1;
+            highestPosition = Math.Max(highestPosition, lastPosition);
+        }
+
+        if (highestPosition > 0)
+            Committed(highestPosition);
     }
 
-    private sealed class Item(StreamAppend append)
+    private sealed class PendingAppend(StreamAppend append)
     {
         public StreamAppend Append => append;
 
-        public TaskCompletionSource<long?> Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<long?> FirstPosition { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

@@ -1,0 +1,93 @@
+namespace CalCities.Collab.Kernel;
+
+/// <summary>
+/// Makes one attempt to deliver a command for the <see cref="CommandDispatcher"/>. It reads the facts that the command needs,
+/// asks the vetoes, and hands the command to its grain: through a check, through the serial meeting guard, or directly.
+/// </summary>
+internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guard, IEnumerable<ICommandCheck> checks)
+    : IGuardDispatcher
+{
+    /// <param name="id">The command's id as the log keeps it (<see cref="CommandId.Of"/>).</param>
+    public async Task<Outcome> Deliver<TCommand>(Actor actor, StreamId to, CommandId id, TCommand command)
+        where TCommand : class, ICommand
+    {
+        // Facts are read in up to three rounds, because each can name streams for the next. For a post, those are the
+        // thread, then its group, and then the group's meetings that are under way.
+        var needsTarget = command.NeedsParents || command.NamesSender;
+        var target = needsTarget ? await grains.GetFact(to) : null;
+
+        var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(target?.Fact));
+        var facts = await ReadFacts(actor, needs);
+
+        var furtherNeeds = command.NeedsNext(facts);
+        if (!furtherNeeds.IsEmpty)
+        {
+            var furtherFacts = await ReadFacts(actor, furtherNeeds.Except(needs));
+            facts = facts.AddRange(furtherFacts);
+        }
+
+        var grain = grains.GetGrain<ICommandedGrain<TCommand>>(to);
+        var delivery = new Delivery<TCommand>(grain, to, id, command, actor, facts);
+
+        foreach (var veto in checks.OfType<ICommandVeto<TCommand>>())
+        {
+            var refusal = await veto.Validate(delivery);
+            if (refusal is null)
+                continue;
+
+            // The decider's own answer comes first, so that a veto tells nothing to someone who may not send the command.
+            var decidersAnswer = await delivery.Validate();
+            return decidersAnswer ?? new Outcome.Refused(refusal);
+        }
+
+        var check = checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(candidate => candidate.Takes(command));
+        if (check is not null)
+            return await check.Deliver(delivery);
+
+        // The guard applies only to members of a public body, such as a city council.
+        if (actor is Actor.Person { Profile.Body: not null } councilMember)
+        {
+            target ??= await grains.GetFact(to);
+            if (command.Joins(to, target.Fact) is { } topic)
+                return await DeliverThroughGuard(delivery, councilMember, topic);
+        }
+
+        return await delivery.Execute(found: null);
+    }
+
+    Task<KnownFact> IGuardDispatcher.Ask(StreamId stream) => grains.GetFact(stream);
+
+    Task<Outcome> IGuardDispatcher.Send<TCommand>(StreamId to, CommandId id, TCommand command, Actor.Policy policy) =>
+        grains.GetGrain<ICommandedGrain<TCommand>>(to).Execute(id, command, policy, facts: []);
+
+    private async Task<ImmutableArray<KnownFact>> ReadFacts(Actor actor, IEnumerable<StreamId> needs)
+    {
+        var reads = needs.Distinct().Select(need => ReadFact(actor, need));
+        var facts = await Task.WhenAll(reads);
+        return [.. facts];
+    }
+
+    /// <summary>A policy waits for appends that are under way, because its facts must include the event that it follows.</summary>
+    private Task<KnownFact> ReadFact(Actor actor, StreamId stream) =>
+        actor is Actor.Policy ? grains.GetSettledFact(stream) : grains.GetFact(stream);
+
+    /// <summary>Delivers what a council member says once the serial meeting guard has counted it.</summary>
+    private async Task<Outcome> DeliverThroughGuard<TCommand>(
+        Delivery<TCommand> delivery, Actor.Person person, ConversationTopic topic)
+    {
+        // The decider's own answer comes first, so that nobody learns of a conversation that they may not see.
+        var decidersAnswer = await delivery.Validate();
+        if (decidersAnswer is not null)
+            return decidersAnswer;
+
+        var entry = await guard.Enter(this, person, topic, delivery.Id);
+        if (entry.Stopped is { } guardsAnswer)
+            return guardsAnswer;
+
+        var facts = entry.Fact is { } colleagues ? delivery.Facts.Add(colleagues) : delivery.Facts;
+        var outcome = await delivery.Grain.Execute(delivery.Id, delivery.Command, person, facts);
+        if (entry.ToSettle is { } conversation)
+            await guard.Settle(this, person, conversation, delivery.Id, outcome);
+        return outcome;
+    }
+}
