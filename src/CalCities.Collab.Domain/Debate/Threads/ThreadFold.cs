@@ -7,13 +7,16 @@ internal static class ThreadFold
 {
     private static readonly ImmutableHashSet<string> NoIds = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 
-    public static ThreadBook NewBook(ThreadEvent.Opened e, MemberId by) =>
-        new(new(e.Group, e.Bill, e.Title, e.Readers) { StartedFor = e.ForItem },
-            ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), NoIds)
+    public static ThreadBook NewBook(ThreadEvent.Opened e, MemberId by)
+    {
+        var about = new ThreadFact(e.Group, e.Bill, e.Title, e.Readers) { StartedFor = e.ForItem };
+        var noPosts = ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal);
+        return new ThreadBook(about, noPosts, Pins: NoIds)
         {
             OpenedBy = by,
             Writers = NoIds.Add(by.Value),
         };
+    }
 
     public static DiscussionThread After(DiscussionThread state, Recorded<ThreadEvent> recorded) => (state, recorded.Event) switch
     {
@@ -29,9 +32,9 @@ internal static class ThreadFold
 
     private static ThreadBook After(ThreadBook book, Recorded<ThreadEvent> recorded)
     {
-        var (happened, by) = (recorded.Event, ThreadDecider.AuthorOf(recorded));
-        if (happened.SpeaksToOthers() || happened is ThreadEvent.Retitled or ThreadEvent.OutcomeStated or ThreadEvent.Hidden
-            or IAboutWithholding or IAboutSubmission)
+        var happened = recorded.Event;
+        var by = ThreadDecider.AuthorOf(recorded);
+        if (CountsAsWriting(happened))
             book = book with { Writers = book.Writers.Add(by.Value) };
         if (book.MayWiden && happened is not ThreadEvent.Retitled)
             book = book with { MayWiden = false };
@@ -39,7 +42,7 @@ internal static class ThreadFold
         book = WithStanceAfter(book, happened, by);
         return happened switch
         {
-            ThreadEvent.Posted e => book with { Posts = book.Posts.Add(e.Post.Value, NewEntry(e, by, book.Posts.Count + 1)) },
+            ThreadEvent.Posted e => WithNewPost(book, e, by),
             ThreadEvent.Edited e => book.With(e.Post, post => Edited(post, e)),
             ThreadEvent.Withdrawn e => book.With(e.Post, post => post with { State = PostState.Withdrawn }),
             ThreadEvent.Hidden e => book.With(e.Post, post => post with { State = PostState.Hidden }),
@@ -80,6 +83,12 @@ internal static class ThreadFold
         };
     }
 
+    private static bool CountsAsWriting(ThreadEvent happened) =>
+        happened.SpeaksToOthers()
+        || happened is ThreadEvent.Retitled or ThreadEvent.OutcomeStated or ThreadEvent.Hidden
+        || happened is IAboutWithholding or IAboutSubmission;
+
+    /// <summary>A member's stance follows their posts, and a changed stance can end their conditions in straw polls.</summary>
     private static ThreadBook WithStanceAfter(ThreadBook book, ThreadEvent happened, MemberId by)
     {
         var before = book.Statements;
@@ -89,33 +98,41 @@ internal static class ThreadFold
             ThreadEvent.Withdrawn e => book.Posts[e.Post.Value].Author,
             _ => by,
         };
-        var now = happened switch
+        var after = happened switch
         {
-            ThreadEvent.Posted e => before.With(member, new(e.Stance, e.By, e.Post)),
-            ThreadEvent.Edited { Stance: { } stance } e when book.Posts[e.Post.Value].Marked is var marked && marked.Stance != stance =>
-                before.With(member, marked with { Stance = stance }),
+            ThreadEvent.Posted e => before.With(member, new MemberStance(e.Stance, e.By, e.Post)),
+            ThreadEvent.Edited e => StatementsAfterEdit(before, book.Posts[e.Post.Value], e.Stance),
             ThreadEvent.Withdrawn e => before.WithoutPost(member, e.Post),
             ThreadEvent.StanceSet { Stance: Stance.None } => before.Without(member),
-            ThreadEvent.StanceSet e => before.With(member, new(e.Stance, e.By, Post: null)),
+            ThreadEvent.StanceSet e => before.With(member, new MemberStance(e.Stance, e.By, Post: null)),
             _ => before,
         };
-        if (ReferenceEquals(now, before))
+        if (ReferenceEquals(after, before))
             return book;
-        return book with { Statements = now, Polls = now.LapseConditions(before, member, book.Polls) };
+        return book with { Statements = after, Polls = after.LapseConditions(before, member, book.Polls) };
     }
 
-    private static Entry NewEntry(ThreadEvent.Posted e, MemberId author, int number)
+    private static StanceStatements StatementsAfterEdit(StanceStatements before, Entry post, Stance? editedStance)
     {
-        ImmutableArray<string> files = [.. (e.Attachments ?? []).Select(file => file.Hash)];
-        return new(author, e.InReplyTo is not null, [e.Body.Length], PostState.Standing, NoIds)
+        if (editedStance is not { } stance || stance == post.Marked.Stance)
+            return before;
+        return before.With(post.Author, post.Marked with { Stance = stance });
+    }
+
+    private static ThreadBook WithNewPost(ThreadBook book, ThreadEvent.Posted e, MemberId author)
+    {
+        var attachments = e.Attachments ?? [];
+        ImmutableArray<string> hashes = [.. attachments.Select(file => file.Hash)];
+        var post = new Entry(author, IsReply: e.InReplyTo is not null, Lengths: [e.Body.Length], PostState.Standing, Agreed: NoIds)
         {
             Mentions = e.Mentions,
-            Number = number,
+            Number = book.Posts.Count + 1,
             IsQuestion = e.Stance == Stance.Question,
-            Marked = new(e.Stance, e.By, e.Post),
-            Attachments = files,
-            AllAttachments = files,
+            Marked = new MemberStance(e.Stance, e.By, e.Post),
+            Attachments = hashes,
+            AllAttachments = hashes,
         };
+        return book with { Posts = book.Posts.Add(e.Post.Value, post) };
     }
 
     private static Entry Edited(Entry post, ThreadEvent.Edited e) => post with

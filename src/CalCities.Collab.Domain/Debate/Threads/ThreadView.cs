@@ -135,7 +135,8 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Announced e => view.With(e.Post, post => post with { IsAnnounced = true }),
             ThreadEvent.Pinned e => view with { Pins = view.Pins.Add(e.Post) },
             ThreadEvent.Unpinned e => view with { Pins = view.Pins.Remove(e.Post) },
-            ThreadEvent.Hidden e => view.With(e.Post, post => post with { State = PostState.Hidden, Removal = new Removal(e.By, recorded.Time, e.Reason) }),
+            ThreadEvent.Hidden e =>
+                view.With(e.Post, post => post with { State = PostState.Hidden, Removal = new Removal(e.By, recorded.Time, e.Reason) }),
             ThreadEvent.Unhidden e => view.With(e.Post, post => post with { State = PostState.Standing, Removal = null }),
             ThreadEvent.Summarized e => view with
             {
@@ -215,15 +216,35 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
 
     private static ThreadView Posted(ThreadView view, ThreadEvent.Posted e, Recorded<ThreadEvent> recorded)
     {
-        var post = new PostView(e.Post, view.Posts.Count + 1, recorded.Version, Author(recorded), e.By, recorded.Time, e.Stance, e.InReplyTo, e.Quote,
-            PostState.Standing, null, [new Revision(recorded.Time, e.Body, e.Mentions)], [])
-        { Attachments = e.Attachments ?? [], Passage = e.Passage, IsByEmail = e.IsByEmail, IsDuringMeeting = e.IsDuringMeeting };
-        var same = ReferenceEquals(view.Posts, view.PostsForAll);
+        var post = new PostView(
+            Id: e.Post,
+            Number: view.Posts.Count + 1,
+            recorded.Version,
+            Author(recorded),
+            e.By,
+            At: recorded.Time,
+            e.Stance,
+            e.InReplyTo,
+            e.Quote,
+            PostState.Standing,
+            Removal: null,
+            Revisions: [new Revision(recorded.Time, e.Body, e.Mentions)],
+            Agreements: [])
+        {
+            Attachments = e.Attachments ?? [],
+            Passage = e.Passage,
+            IsByEmail = e.IsByEmail,
+            IsDuringMeeting = e.IsDuringMeeting,
+        };
+
+        // The two lists stay one object until a post is hidden or withdrawn, which CutFor relies on.
+        var isOneList = ReferenceEquals(view.Posts, view.PostsForAll);
         var posts = view.Posts.Add(post);
-        return view.WithStance(post.Author, new(e.Stance, e.By, e.Post)) with
+        var withStance = view.WithStance(post.Author, new MemberStance(e.Stance, e.By, e.Post));
+        return withStance with
         {
             Posts = posts,
-            PostsForAll = same ? posts : view.PostsForAll.Add(post),
+            PostsForAll = isOneList ? posts : view.PostsForAll.Add(post),
             Places = view.Places.Add(e.Post.Value, view.Posts.Count),
             Replies = view.RepliesWith(post),
         };

@@ -5,24 +5,6 @@ using CalCities.Collab.Meetings.Record;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The parts of a meeting that an event changes.</summary>
-[Flags]
-internal enum Parts
-{
-    None = 0,
-    Agenda = 1,
-    Roll = 2,
-    Business = 4,
-    Speakers = 8,
-    Votes = 16,
-    Minutes = 32,
-
-    /// <summary>The meeting as a whole is planned, sits or ends.</summary>
-    Whole = 64,
-    Absences = 128,
-    LateRecord = 256,
-}
-
 /// <summary>
 /// Hands an event to the fold of each part that it changes. A fold sees the session as it was before, and returns its own part.
 /// </summary>
@@ -31,65 +13,77 @@ internal static class MeetingFold
     public static Meeting After(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
     {
         if (parts.HasFlag(Parts.Agenda))
-            meeting = With(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
+            meeting = WithPlan(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
         if (parts.HasFlag(Parts.Absences))
-            meeting = With(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
+            meeting = WithPlan(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
         if (parts.HasFlag(Parts.LateRecord))
-            meeting = With(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
-        if (meeting is Meeting.Adjourned ended && recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true })
+            meeting = WithPlan(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
+
+        // A vote can still be corrected or voided after the adjournment.
+        var changesPastResult = recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true };
+        if (changesPastResult && meeting is Meeting.Adjourned ended)
             meeting = ended with { Session = ended.Session with { Votes = VotesFold.After(ended.Session, recorded) } };
-        else if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
-            meeting = InSession(meeting, recorded, parts);
+        else if (parts.HasAny(Parts.Session))
+            meeting = FoldSession(meeting, recorded, parts);
+
         if (recorded.Event is MeetingEvent.Reported reported)
-            meeting = Reported(meeting, reported);
+            meeting = FoldReport(meeting, reported);
         if (parts.HasFlag(Parts.Whole))
-            meeting = Whole(meeting, recorded);
+            meeting = FoldWhole(meeting, recorded);
         if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
-            meeting = With(meeting, meeting.ItsPlan with { Minutes = MinutesFold.After(meeting.ItsPlan.Minutes, recorded) });
+            meeting = WithPlan(meeting, meeting.ItsPlan with { Minutes = MinutesFold.After(meeting.ItsPlan.Minutes, recorded) });
         return meeting;
     }
 
     public static UnreachableException CannotFollow(Recorded<MeetingEvent> recorded) =>
         new($"{recorded.Event.GetType().Name} can't follow here: {recorded.Stream}, version {recorded.Version}.");
 
-    private static Meeting.Sitting InSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
+    private static Meeting.Sitting FoldSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
     {
         if (meeting is not Meeting.Sitting(var plan, var before))
             throw CannotFollow(recorded);
-        return new(plan, before with
+
+        var after = before with
         {
             Roll = parts.HasFlag(Parts.Roll) ? RollFold.After(before, recorded) : before.Roll,
             Business = parts.HasFlag(Parts.Business) ? BusinessFold.After(before, plan, recorded) : before.Business,
             Speakers = parts.HasFlag(Parts.Speakers) ? SpeakersFold.After(before, recorded) : before.Speakers,
             Votes = parts.HasFlag(Parts.Votes) ? VotesFold.After(before, recorded) : before.Votes,
-        });
+        };
+        return new Meeting.Sitting(plan, after);
     }
 
-    private static Meeting Reported(Meeting meeting, MeetingEvent.Reported e) => meeting switch
+    private static Meeting FoldReport(Meeting meeting, MeetingEvent.Reported e)
     {
-        Meeting.Sitting { Session: { Phase: not Phase.RollOpen } session } sitting => sitting with
+        if (meeting is Meeting.Adjourned ended)
+            return ended with { Session = WithWinners(ended.Session, e) };
+        if (meeting is not Meeting.Sitting sitting || sitting.Session.Phase == Phase.RollOpen)
+            return meeting;
+
+        var before = sitting.Session;
+        var isElection = e.Subject == CredentialRules.Election;
+        var endsItem = isElection && before.StatesEndings();
+        var after = WithWinners(before, e) with
         {
-            Session = WithWinners(session, e) with
-            {
-                HasReport = true,
-                HasBallotElection = session.HasBallotElection || e.Subject == CredentialRules.Election,
-                Business = e.Subject == CredentialRules.Election && session.StatesEndings()
-                    ? session.Business.Ending(ItemEnding.Received)
-                    : session.Business,
-            },
-        },
-        Meeting.Adjourned ended => ended with { Session = WithWinners(ended.Session, e) },
-        _ => meeting,
-    };
+            HasReport = true,
+            HasBallotElection = before.HasBallotElection || isElection,
+            Business = endsItem ? before.Business.Ending(ItemEnding.Received) : before.Business,
+        };
+        return sitting with { Session = after };
+    }
 
     /// <summary>The winners of a second vote take the place of the first one's.</summary>
-    private static Session WithWinners(Session session, MeetingEvent.Reported e) => e.Winners is not { } winners ? session : session with
+    private static Session WithWinners(Session session, MeetingEvent.Reported e)
     {
-        ElectedByBallot = session.ElectedByBallot
-            .RemoveAll(earlier => winners.Any(won => won.Officer.Office().IsSameAs(earlier.Officer.Office()))).AddRange(winners),
-    };
+        if (e.Winners is not { } winners)
+            return session;
 
-    private static Meeting Whole(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting, recorded.Event) switch
+        var inOtherOffices = session.ElectedByBallot.RemoveAll(
+            earlier => winners.Any(winner => winner.Officer.Office().IsSameAs(earlier.Officer.Office())));
+        return session with { ElectedByBallot = inOtherOffices.AddRange(winners) };
+    }
+
+    private static Meeting FoldWhole(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting, recorded.Event) switch
     {
         (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(AgendaFold.Scheduled(e)),
         (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new(), e),
@@ -112,7 +106,7 @@ internal static class MeetingFold
             BallotMeasuresNeed = e.BallotMeasuresNeed,
         });
 
-    private static Meeting With(Meeting meeting, MeetingPlan plan) => meeting switch
+    private static Meeting WithPlan(Meeting meeting, MeetingPlan plan) => meeting switch
     {
         Meeting.Planned planned => planned with { Plan = plan },
         Meeting.Sitting sitting => sitting with { Plan = plan },

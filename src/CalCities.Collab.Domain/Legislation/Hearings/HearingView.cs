@@ -2,8 +2,12 @@ using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>A hearing: what deciding rests on and what pages show. Bills stand in file order; committee is its name, empty where only its code is known.</summary>
-public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sittings, Arrangement? ByStaff, ImmutableArray<BillHeard> Bills, int LastEntry) : IView<HearingView, HearingEvent>
+/// <summary>A hearing, as both its rules and its pages need it.</summary>
+/// <param name="Committee">The committee's name; empty where only its code is known.</param>
+/// <param name="Bills">Its bills, in file order.</param>
+public sealed record HearingView(
+    string Committee, ImmutableArray<Sitting> Sittings, Arrangement? ByStaff, ImmutableArray<BillHeard> Bills, int LastEntry)
+    : IView<HearingView, HearingEvent>
 {
     public static HearingView Nothing { get; } = new("", [], null, [], 0);
 
@@ -21,19 +25,40 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
 
     public int MarkCount { get; init; }
 
-    /// <summary>When and where, staff's words before the Legislature's.</summary>
-    public ImmutableArray<Sitting> When => ByStaff is not { } words || (words.Time.Length == 0 && words.Room.Length == 0 && words.Note.Length == 0) ? Sittings
-        : Sittings is [var first, .. var more] ? [new(Or(words.Time, first.Time), Or(words.Room, first.Room), Or(words.Note, first.Note)), .. more]
-        : [new(words.Time, words.Room, words.Note)];
+    /// <summary>The sittings' times and rooms. What staff entered replaces the Legislature's words for the first sitting.</summary>
+    public ImmutableArray<Sitting> When
+    {
+        get
+        {
+            if (ByStaff is null or { Time.Length: 0, Room.Length: 0, Note.Length: 0 })
+                return Sittings;
+            if (Sittings.IsEmpty)
+                return [new Sitting(ByStaff.Time, ByStaff.Room, ByStaff.Note)];
+
+            var first = Sittings[0];
+            var time = OrIfEmpty(ByStaff.Time, first.Time);
+            var room = OrIfEmpty(ByStaff.Room, first.Room);
+            var note = OrIfEmpty(ByStaff.Note, first.Note);
+            return Sittings.SetItem(0, new Sitting(time, room, note));
+        }
+    }
 
     public bool IsCancelled => ByStaff is { IsCancelled: true };
 
     /// <summary>
     /// The bill whose roll is being called, or that came up last. Once it is done, one that is still spoken of, as when a call is lifted.
     /// </summary>
-    public BillHeard? UpNow =>
-        new[] { Calling is { } called ? Find(called) : null, Bills.MaxBy(bill => bill.CameUp), Bills.MaxBy(bill => bill.Last?.Entry) }
-            .FirstOrDefault(bill => bill is { Last: not null, IsDone: false, IsOfficial: false });
+    public BillHeard? UpNow
+    {
+        get
+        {
+            var beingCalled = Calling is { } called ? Find(called) : null;
+            var lastToComeUp = Bills.MaxBy(bill => bill.CameUp);
+            var lastReportedOn = Bills.MaxBy(bill => bill.Last?.Entry);
+            BillHeard?[] candidates = [beingCalled, lastToComeUp, lastReportedOn];
+            return candidates.FirstOrDefault(bill => bill is { Last: not null, IsDone: false, IsOfficial: false });
+        }
+    }
 
     /// <summary>The bills that have not come up, in file order from the last one that did. Those that were passed over come last.</summary>
     public IEnumerable<BillHeard> Waiting()
@@ -73,72 +98,14 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
     };
 
     /// <summary>By when letters must be there: as staff say of this hearing, otherwise by the committee's rule.</summary>
-    public DateTimeOffset LettersDue(HearingId hearing, LetterRules rules) => ByStaff?.LettersDue ?? rules.Of(hearing.Committee).DueFor(hearing.Day);
+    public DateTimeOffset LettersDue(HearingId hearing, LetterRules rules) =>
+        ByStaff?.LettersDue ?? rules.Of(hearing.Committee).DueFor(hearing.Day);
 
     public static HearingView Blank(StreamId stream) => Nothing;
 
-    public static HearingView Fold(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
-    {
-        HearingEvent.Announced e => view with { Committee = Or(e.Committee, view.Committee), Sittings = e.Sittings },
-        HearingEvent.Arranged e => view with { ByStaff = e.Words },
-        HearingEvent.Rearranged => view,
-        HearingEvent.Listed e => view with
-        {
-            Bills = InOrder(view.Bills.Where(known => e.Bills.All(bill => bill.Bill != known.Bill)).Concat(e.Bills.Select(bill => view.After(e.Source, bill)))),
-        },
-        HearingEvent.Reported e => view.WithReport(e, recorded),
-        HearingEvent.ResultsReported e => e.Results.Aggregate(view, (before, result) =>
-            before.WithReport(new(result.Entry, result.Bill, result.Moment, true, e.By), recorded)),
-        HearingEvent.Confirmed e =>
-            view.Weighed(view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { IsConfirmed = true }), recorded),
-        HearingEvent.Struck e => view.Weighed(
-            RollMark.AfterStrike(view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { StruckBy = e.By }), e.By), recorded),
-        HearingEvent.RollCalled e =>
-            view.Weighed((view.Find(e.Bill) ?? BillHeard.New(e.Bill, e.Number)).WithRoll(new(recorded.Stream.Key), e.Roll), recorded),
-        HearingEvent.RecordTaken e => (view with { Committee = Or(view.Committee, e.Record.Committee) })
-            .Weighed((view.Find(e.Bill) ?? BillHeard.New(e.Bill, e.Number)) with { Record = e.Record }, recorded),
-        HearingEvent.VoteMarked e => view.With(e.Mark.On(view.Find(e.Bill)!)) with { Calling = e.Bill, MarkCount = view.MarkCount + 1 },
-        HearingEvent.VideoSet e => view with { Video = e.Address },
-        HearingEvent.ReporterAdded e => view with { Reporters = view.Reporters.Add(new(e.Member, e.By)) },
-        HearingEvent.ReporterRemoved e => view with { Reporters = view.Reporters.RemoveAll(one => one.Member == e.Member) },
-        HearingEvent.LetterReminderSet e => view with { Reminder = new(e.Due, [], view.Reminder is { WasEverSent: true }) },
-        HearingEvent.LettersDueSoon e => view with { Reminder = LetterReminder.After(view.Reminder, e) },
-    };
+    public static HearingView Fold(HearingView view, Recorded<HearingEvent> recorded) => HearingFold.After(view, recorded);
 
-    /// <summary>A bill that staff's word takes off while the whole hearing is off went off with it.</summary>
-    private BillHeard After(ListSource source, ListedBill told)
-    {
-        var known = Find(told.Bill) ?? BillHeard.New(told.Bill, told.Number);
-        var after = known.ListedBy(source, told).AsRecorded(told.Now);
-        return after.ByStaff == known.ByStaff ? after : after with { IsOffWithHearing = IsCancelled && after.ByStaff == HearingStatus.Cancelled };
-    }
-
-    private HearingView WithReport(HearingEvent.Reported e, Recorded<HearingEvent> recorded)
-    {
-        var entry = new HearingEntry(e.Entry, e.Moment, recorded.Time, recorded.Actor.Member, e.By, e.IsConfirmed, null)
-        {
-            Seats = e.Seats,
-            Votes = e.Votes ?? [],
-        };
-        var bill = Find(e.Bill)!;
-        return Weighed(bill with { Entries = bill.Entries.Add(entry) }, recorded) with { LastEntry = e.Entry, Calling = null };
-    }
-
-    /// <summary>Works out the bill's outcome anew. A roll call that was stored singly told nobody, so it still doesn't.</summary>
-    private HearingView Weighed(BillHeard bill, Recorded<HearingEvent> recorded) => With(bill with
-    {
-        Outcome = Outcomes.Of(bill.Entries, bill.Record),
-        Told = recorded.Event is HearingEvent.RollCalled ? bill.Told : ToldOutcome.After(bill, recorded.Version),
-    });
-
-    private HearingView With(BillHeard bill) =>
-        this with { Bills = Find(bill.Bill) is { } known ? Bills.Replace(known, bill) : InOrder(Bills.Add(bill)) };
-
-    /// <summary>Bills without a known place in the file come after the others, as the files have them: by kind and number.</summary>
-    private static ImmutableArray<BillHeard> InOrder(IEnumerable<BillHeard> bills) =>
-        [.. bills.OrderBy(bill => bill.Item ?? int.MaxValue).ThenBy(bill => bill.Bill.Number?.Measure, StringComparer.Ordinal).ThenBy(bill => bill.Bill.Number?.Number)];
-
-    private static string Or(string words, string otherwise) => words.Length > 0 ? words : otherwise;
+    internal static string OrIfEmpty(string words, string otherwise) => words.Length > 0 ? words : otherwise;
 }
 
 public sealed record HearingReporter(MemberId Member, Byline By);

@@ -1,4 +1,3 @@
-using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Legislators;
@@ -11,65 +10,98 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     /// <summary>The largest committee, Assembly Budget, has about 30 members.</summary>
     private const int LargestCommittee = 40;
 
+    /// <summary>The committee's members are null where the hub has no confirmed list of them.</summary>
     private readonly HearingMembers? members = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
+
     private readonly bool isStaff = HearingRights.MayManage(by.Profile);
     private readonly Byline byline = Byline.Of(by.Profile, GroupId.Board);
 
-    public Decision<HearingEvent> Report(HearingCommand.Report c) => ValidateReporting(c.Bill) ?? Add(state.Find(c.Bill)!, c.Moment, null);
+    private bool IsFull => state.LastEntry >= HearingDecider.MaxEntries;
 
-    /// <summary>The first vote opens the roll.</summary>
+    public Decision<HearingEvent> Report(HearingCommand.Report c)
+    {
+        if (ValidateReporter() is { } refusal)
+            return refusal;
+        if (state.Find(c.Bill) is not { } bill)
+            return HearingRefusals.NotListed;
+        return AddReport(bill, c.Moment, votes: null);
+    }
+
+    /// <summary>Enters one legislator's vote in a roll call.</summary>
     public Decision<HearingEvent> MarkVote(HearingCommand.MarkVote c)
     {
-        if ((ValidateReporting(c.Bill) ?? ValidateRoll(state.Find(c.Bill)!, c.Round)) is { } refusal)
+        if (ValidateReporter() is { } refusal)
             return refusal;
-        if (members!.All.FirstOrDefault(one => one.Key == c.Member) is not { } member || !Enum.IsDefined(c.Ballot))
+        if (state.Find(c.Bill) is not { } bill)
+            return HearingRefusals.NotListed;
+        if (ValidateRoll(bill, c.Round) is { } noRoll)
+            return noRoll;
+        var legislator = members!.All.FirstOrDefault(member => member.Key == c.Member);
+        if (legislator is null || !Enum.IsDefined(c.Ballot))
             return HearingRefusals.NotOnCommittee;
-        var (bill, mark) = (state.Find(c.Bill)!, new RollMark(c.Round, new(member.Legislator, member.Name, c.Ballot), isStaff));
-        var before = bill.Marks.FirstOrDefault(mark.Replaces);
-        var confirms = isStaff && before is { IsByStaff: false } && !bill.IsDone;
-        if ((before?.Vote.Ballot ?? Ballot.NotVoting) == c.Ballot && !confirms)
+
+        var vote = new MemberVote(legislator.Legislator, legislator.Name, c.Ballot);
+        var mark = new RollMark(c.Round, vote, isStaff);
+        var earlierMark = bill.Marks.FirstOrDefault(mark.Replaces);
+        var earlierBallot = earlierMark?.Vote.Ballot ?? Ballot.NotVoting;
+
+        // An unchanged vote is recorded only when staff repeat what a member entered, because that confirms it.
+        var isConfirmation = isStaff && earlierMark is { IsByStaff: false } && !bill.IsDone;
+        if (c.Ballot == earlierBallot && !isConfirmation)
             return Decision<HearingEvent>.Accept();
         if (bill.IsDone && !bill.LacksNames())
             return HearingRefusals.ResultIsIn;
-        if (before is { IsByStaff: true } && !isStaff)
+        if (earlierMark is { IsByStaff: true } && !isStaff)
             return HearingRefusals.NotYours;
-        if (state.MarkCount >= HearingDecider.MaxMarks || state.LastEntry >= HearingDecider.MaxEntries)
+        if (state.MarkCount >= HearingDecider.MaxMarks || IsFull)
             return HearingRefusals.TooMuch;
+
         var marked = new HearingEvent.VoteMarked(c.Bill, mark, byline);
-        if (bill.IsDone || OpenRoll.Of(bill) is not null)
+        var isFirstVote = !bill.IsDone && OpenRoll.Of(bill) is null;
+        if (!isFirstVote)
             return marked;
-        return Decision<HearingEvent>.Accept(Reported(bill, new(MomentKind.RollOpened, null, null, "")), marked);
+
+        var rollOpened = CreateReport(bill, new Moment(MomentKind.RollOpened, Ayes: null, Noes: null, Words: ""));
+        return Decision<HearingEvent>.Accept(rollOpened, marked);
     }
 
+    /// <summary>Reports the votes that were entered by name as on call, passed or failed.</summary>
     public Decision<HearingEvent> ReportRoll(HearingCommand.ReportRoll c)
     {
-        if ((ValidateReporting(c.Bill) ?? ValidateRoll(state.Find(c.Bill)!, c.Round)) is { } refusal)
+        if (ValidateReporter() is { } refusal)
             return refusal;
+        if (state.Find(c.Bill) is not { } bill)
+            return HearingRefusals.NotListed;
+        if (ValidateRoll(bill, c.Round) is { } noRoll)
+            return noRoll;
         if (c.Moment is not { Kind: MomentKind.OnCall or MomentKind.Passed or MomentKind.Failed } moment)
             return HearingRefusals.BadWords;
-        var bill = state.Find(c.Bill)!;
+
         var votes = members!.Roll(RollMark.VotesOn(bill));
-        var (ayes, noes) = (votes.Count(vote => vote.Ballot == Ballot.Aye), votes.Count(vote => vote.Ballot == Ballot.No));
+        var ayes = votes.Count(vote => vote.Ballot == Ballot.Aye);
+        var noes = votes.Count(vote => vote.Ballot == Ballot.No);
         if (moment.Ayes != ayes || moment.Noes != noes)
             return HearingRefusals.RollChanged;
         if (ayes + noes == 0)
             return HearingRefusals.NoVotesYet;
         if (moment.Kind == MomentKind.Failed && ayes >= members.Needed)
             return HearingRefusals.EnoughAyes(members.Needed);
-        return Add(bill, moment, votes);
+        return AddReport(bill, moment, votes);
     }
 
-    private Refusal? ValidateReporting(BillId bill)
+    private Refusal? ValidateReporter()
     {
         var today = California.Day(context.Time);
         if (HearingRights.Report.Validate(by.Profile.To(GroupId.Board)) is { } refusal)
             return refusal;
         if (hearing.Day > today)
             return HearingRefusals.NotYet;
-        // A hearing may end after midnight.
-        if (!isStaff && hearing.Day.AddDays(1) < today)
+
+        // A hearing may end after midnight, so members can still report on the next day.
+        var lastDayForMembers = hearing.Day.AddDays(1);
+        if (!isStaff && today > lastDayForMembers)
             return HearingRefusals.Over;
-        return state.Find(bill) is null ? HearingRefusals.NotListed : null;
+        return null;
     }
 
     private Refusal? ValidateRoll(BillHeard bill, int round)
@@ -83,57 +115,93 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         return bill.Round != round ? HearingRefusals.RollChanged : null;
     }
 
-    /// <summary>A second report of the same is a repeat, and from staff a confirmation. One with names stands beside the totals.</summary>
-    private Decision<HearingEvent> Add(BillHeard bill, Moment? moment, ImmutableArray<MemberVote>? votes)
+    private Decision<HearingEvent> AddReport(BillHeard bill, Moment? typed, ImmutableArray<MemberVote>? votes)
     {
-        if (moment is null || !Enum.IsDefined(moment.Kind) || PlainText.Line(moment.Words).Length > HearingDecider.MaxWordsLength)
+        if (typed is null || !Enum.IsDefined(typed.Kind))
+            return HearingRefusals.BadWords;
+        var moment = typed with { Words = PlainText.Line(typed.Words) };
+        if (moment.Words.Length > HearingDecider.MaxWordsLength)
             return HearingRefusals.BadWords;
         if (ValidateCount(moment) is { } wrongCount)
             return wrongCount;
-        if (BillHeard.Ends(moment.Kind) && HearingResultRules.ValidateResult(state, hearing, by.Profile, context.Time) is { } tooEarly)
+        var isResult = BillHeard.Ends(moment.Kind);
+        if (isResult && HearingResultRules.ValidateResult(state, hearing, by.Profile, context.Time) is { } tooEarly)
             return tooEarly;
-        moment = moment with { Words = PlainText.Line(moment.Words) };
-        if (state.LastEntry < HearingDecider.MaxEntries && bill.Last is { } totals && votes is not null && bill.LacksNames()
-            && IsSameCount(totals.Moment, moment))
-            return Counted(bill, moment.Words == "" ? totals.Moment : moment, votes);
-        if (bill.Last is { } last && IsRepeat(bill, last.Moment, moment))
-            return isStaff ? HearingResultRules.Confirm(state, last.Entry, byline) : Decision<HearingEvent>.Accept();
-        if (moment.Kind == MomentKind.ReconsiderationGranted && bill.Last?.Moment.Kind != MomentKind.Failed)
+
+        if (bill.Last is { } last)
+        {
+            // A result that came as totals can be reported once more with the names. It keeps its words unless new ones come.
+            var addsNames = votes is not null && bill.LacksNames() && IsSameCount(last.Moment, moment);
+            if (addsNames && !IsFull)
+                return CreateCountedReport(bill, moment.Words == "" ? last.Moment : moment, votes);
+
+            // A repeated report changes nothing, but from staff it confirms the first.
+            if (IsRepeat(bill, last.Moment, moment))
+                return isStaff ? HearingResultRules.Confirm(state, last.Entry, byline) : Decision<HearingEvent>.Accept();
+        }
+
+        var isReconsideration = moment.Kind == MomentKind.ReconsiderationGranted;
+        if (isReconsideration && bill.Last?.Moment.Kind != MomentKind.Failed)
             return HearingRefusals.NothingToReconsider;
-        if (moment.Kind != MomentKind.ReconsiderationGranted && bill.IsDone)
+        if (!isReconsideration && bill.IsDone)
             return HearingRefusals.ResultIsIn;
-        if (state.LastEntry >= HearingDecider.MaxEntries)
+        if (IsFull)
             return HearingRefusals.TooMuch;
-        return Counted(bill, moment, votes);
+        return CreateCountedReport(bill, moment, votes);
     }
 
-    /// <summary>That a bill is up is news again once another was.</summary>
-    private bool IsRepeat(BillHeard bill, Moment last, Moment moment) =>
-        last == moment && (moment.Kind != MomentKind.ItemUp || state.UpNow == bill);
+    /// <summary>A report that a bill is up is no repeat if another bill was up in between.</summary>
+    private bool IsRepeat(BillHeard bill, Moment last, Moment moment)
+    {
+        if (last != moment)
+            return false;
+        return moment.Kind != MomentKind.ItemUp || state.UpNow == bill;
+    }
 
-    private static bool IsSameCount(Moment one, Moment other) => (one.Kind, one.Ayes, one.Noes) == (other.Kind, other.Ayes, other.Noes);
-
-    private HearingEvent.Reported Counted(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes) =>
-        Reported(bill, moment) with { Seats = moment.Ayes is null ? null : members?.Seats, Votes = votes };
+    private static bool IsSameCount(Moment one, Moment other) =>
+        one.Kind == other.Kind && one.Ayes == other.Ayes && one.Noes == other.Noes;
 
     private Refusal? ValidateCount(Moment moment)
     {
-        if (moment is { Ayes: null, Noes: null, Kind: not MomentKind.VotesSoFar })
+        var hasCount = moment.Ayes is not null || moment.Noes is not null;
+        if (!hasCount && moment.Kind != MomentKind.VotesSoFar)
             return null;
-        if (moment is not { Ayes: >= 0 and <= HearingDecider.MaxVotes and var ayes, Noes: >= 0 and <= HearingDecider.MaxVotes })
+        if (moment is not { Ayes: { } ayes, Noes: { } noes })
             return HearingRefusals.VotesMissing;
-        var seats = hearing.IsFloor ? District.SeatsIn(Enum.Parse<Chamber>(hearing.House)) : members?.Seats ?? LargestCommittee;
-        if (ayes + moment.Noes > seats)
+        if (!IsPossibleCount(ayes) || !IsPossibleCount(noes))
+            return HearingRefusals.VotesMissing;
+
+        var seats = CountSeats();
+        if (ayes + noes > seats)
             return HearingRefusals.TooManyVotes(seats);
-        if (moment.Kind == MomentKind.Passed && ayes <= moment.Noes)
+        if (moment.Kind == MomentKind.Passed && ayes <= noes)
             return HearingRefusals.TooFewAyes;
         if (members is null)
             return null;
         if (moment.Kind == MomentKind.Passed && ayes < members.Needed)
             return HearingRefusals.NoMajority(members.Needed, seats);
-        // A vacant seat that the list lacks can raise the majority by one.
-        return moment.Kind == MomentKind.Failed && ayes > members.Needed ? HearingRefusals.EnoughAyes(members.Needed) : null;
+
+        // A vacant seat that the list lacks can raise the majority by one, so a bill may fail with exactly the ayes needed.
+        if (moment.Kind == MomentKind.Failed && ayes > members.Needed)
+            return HearingRefusals.EnoughAyes(members.Needed);
+        return null;
     }
 
-    private HearingEvent.Reported Reported(BillHeard bill, Moment moment) => new(state.LastEntry + 1, bill.Bill, moment, isStaff, byline);
+    private static bool IsPossibleCount(int votes) => votes is >= 0 and <= HearingDecider.MaxVotes;
+
+    private int CountSeats()
+    {
+        if (hearing.IsFloor)
+            return District.SeatsIn(Enum.Parse<Chamber>(hearing.House));
+        return members?.Seats ?? LargestCommittee;
+    }
+
+    private HearingEvent.Reported CreateCountedReport(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes)
+    {
+        var seats = moment.Ayes is null ? null : members?.Seats;
+        return CreateReport(bill, moment) with { Seats = seats, Votes = votes };
+    }
+
+    private HearingEvent.Reported CreateReport(BillHeard bill, Moment moment) =>
+        new(Entry: state.LastEntry + 1, bill.Bill, moment, IsConfirmed: isStaff, byline);
 }

@@ -63,15 +63,18 @@ internal static class BallotsFold
     private static Ballot Cast(MeetingView before, BallotBox open, MeetingEvent.Voted e, Recorded<MeetingEvent> recorded)
     {
         var roll = before.Session!.Roll;
-        var isEntered = open.Entered.Contains(e.Seat) && roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves;
+        var enteredBy = roll.EntryOf(e.Seat, recorded.Actor);
+        var isByAnother = enteredBy != EnteredBy.Themselves;
+        var isEntered = isByAnother && open.Entered.Contains(e.Seat);
 
-        // Where someone takes back an entry, the member's own ballot returns, and the member changed nothing.
-        var isRestored = !isEntered && roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves;
-        return new(e.Choice, Receipts.Of(recorded), isEntered, isRestored ? null : before.BallotOf(e.Vote, e.Seat)?.Choice)
+        // A member's own ballot returns when someone takes back an entry. The member changed nothing, so it replaces no choice.
+        var isRestored = isByAnother && !isEntered;
+        var replacedChoice = isRestored ? null : before.BallotOf(e.Vote, e.Seat)?.Choice;
+        return new Ballot(e.Choice, Receipts.Of(recorded), isEntered, replacedChoice)
         {
             CastBy = roll.Find(e.Seat)!,
-            IsEnteredByChair = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Chair,
-            IsEnteredBySecretary = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Secretary,
+            IsEnteredByChair = isEntered && enteredBy == EnteredBy.Chair,
+            IsEnteredBySecretary = isEntered && enteredBy == EnteredBy.Secretary,
             IsOnPaper = open.TakenOnPaper is not null,
             Version = recorded.Version,
         };

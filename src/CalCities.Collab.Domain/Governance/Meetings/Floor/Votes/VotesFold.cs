@@ -13,8 +13,7 @@ internal static class VotesFold
         MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason),
         MeetingEvent.BallotCorrected e => CorrectionFold.Corrected(before, e, recorded.Time),
         MeetingEvent.VoteCorrected e => RecountFold.After(before, e),
-        MeetingEvent.Voted e when before.Vote is { } open =>
-            before.Votes.WithEntry(e.Seat, recorded) with { Open = Voted(open, e, before.Roll.EntryOf(e.Seat, recorded.Actor)) },
+        MeetingEvent.Voted e when before.Vote is { } open => Voted(before, open, e, recorded),
         MeetingEvent.BallotRepeated e when before.Vote is not null => before.Votes.WithEntry(e.Seat, recorded),
         _ when before.Vote is { } open => before.Votes with { Open = WhileOpen(open, before, recorded) },
         MeetingEvent.CheckedIn or MeetingEvent.RollRevised or MeetingEvent.Recused or MeetingEvent.RecusalTakenBack
@@ -84,19 +83,24 @@ internal static class VotesFold
         _ => throw MeetingFold.CannotFollow(recorded),
     };
 
-    /// <summary>What is entered for a member as they had cast it themselves is theirs.</summary>
-    private static BallotBox Voted(BallotBox vote, MeetingEvent.Voted e, EnteredBy by)
+    private static Votes Voted(Session before, BallotBox open, MeetingEvent.Voted e, Recorded<MeetingEvent> recorded)
     {
-        var own = by == EnteredBy.Themselves && vote.TakenOnPaper is null ? vote.Own.SetItem(e.Seat.Value, e.Choice) : vote.Own;
-        var isTheirs = own.TryGetValue(e.Seat.Value, out var cast) && cast == e.Choice;
-        return vote with
+        var seat = e.Seat.Value;
+        var enteredBy = before.Roll.EntryOf(e.Seat, recorded.Actor);
+        var isCastByMember = enteredBy == EnteredBy.Themselves && open.TakenOnPaper is null;
+        var ownChoices = isCastByMember ? open.Own.SetItem(seat, e.Choice) : open.Own;
+
+        // A ballot that someone else enters counts as the member's own if it says what the member had cast.
+        var isMembersOwn = ownChoices.TryGetValue(seat, out var ownChoice) && ownChoice == e.Choice;
+        var withBallot = open with
         {
-            Ballots = vote.Ballots.SetItem(e.Seat.Value, e.Choice),
-            Former = vote.Former.Remove(e.Seat.Value),
-            Silent = vote.Silent.Remove(e.Seat.Value),
-            Entered = isTheirs ? vote.Entered.Remove(e.Seat) : vote.Entered.Add(e.Seat),
-            Own = own,
+            Ballots = open.Ballots.SetItem(seat, e.Choice),
+            Former = open.Former.Remove(seat),
+            Silent = open.Silent.Remove(seat),
+            Entered = isMembersOwn ? open.Entered.Remove(e.Seat) : open.Entered.Add(e.Seat),
+            Own = ownChoices,
         };
+        return before.Votes.WithEntry(e.Seat, recorded) with { Open = withBallot };
     }
 
     private static BallotBox WithoutBallot(BallotBox vote, MemberId seat) => vote with

@@ -1,0 +1,75 @@
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The parts of a meeting, each of which has a fold of its own.</summary>
+[Flags]
+internal enum Parts
+{
+    None = 0,
+    Agenda = 1,
+    Roll = 2,
+    Business = 4,
+    Speakers = 8,
+    Votes = 16,
+    Minutes = 32,
+
+    /// <summary>The meeting as a whole is planned, sits or ends.</summary>
+    Whole = 64,
+    Absences = 128,
+    LateRecord = 256,
+
+    /// <summary>These four parts make up a <see cref="Meetings.Session"/>.</summary>
+    Session = Roll | Business | Speakers | Votes,
+}
+
+/// <summary>Says which parts of a meeting each event changes.</summary>
+internal static class MeetingParts
+{
+    public static bool HasAny(this Parts parts, Parts wanted) => (parts & wanted) != Parts.None;
+
+    public static Parts ChangedBy(MeetingEvent happened) => happened switch
+    {
+        Scheduled or Cancelled or RollOpened or RollClosed => Parts.Whole,
+        Adjourned => Parts.Business | Parts.Speakers | Parts.Whole,
+        Rearranged => Parts.Agenda | Parts.Absences,
+        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
+        FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
+        DiscussionSet or BillsPut or BillsTakenBack => Parts.Agenda,
+        ItemPulled => Parts.Agenda | Parts.Business,
+        Excused or ExcuseUndone or RegretsSent or RegretsTakenBack => Parts.Absences,
+        InvitationAccepted or AcceptanceTakenBack or AnswersRequested or StancesRequested => Parts.Absences,
+        Returned or ChairTaken or ProTemNamed => Parts.Roll,
+        CalledToOrder => Parts.Roll | Parts.Business,
+        SteppedOut or Left => Parts.Roll | Parts.Speakers,
+        CheckedIn or RecusalTakenBack => Parts.Roll | Parts.Votes,
+        Recused or RollRevised => Parts.Roll | Parts.Speakers | Parts.Votes,
+        ItemCalled or ItemFinished or CallToOrderUndone => Parts.Roll | Parts.Business | Parts.Speakers,
+        Resumed or StageOpened or Excepted or OfficesHandedOver or DisputesAnnounced => Parts.Business,
+        NominationsOpened or Nominated or NominationSeconded or NominationAnswered or NominationsClosed or CandidatePut => Parts.Business,
+        Moved or Seconded or TakenUpWithoutSecond or DiedForWantOfSecond or MotionWithdrawn or AmendedByConsent => Parts.Business,
+        PointRaised or RuledInOrder or ActRuledInOrder => Parts.Business,
+        Recessed or AskedToSpeak or Recognised => Parts.Business | Parts.Speakers,
+        SpeakerSkipped or SpeechesLimited or TakenOffList or TimeExtended or SpeechEnded or ListClosed or ListOpened => Parts.Speakers,
+        AudioReported => Parts.Speakers,
+        VoteOpened => Parts.Business | Parts.Speakers | Parts.Votes,
+        PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
+        Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
+        Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet or BallotRepeated => Parts.Votes,
+        BallotCorrected or VoteCorrected or VoidProposed => Parts.Votes,
+        CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
+        BusinessReopened => Parts.Business,
+        LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
+        MinutesAmended or AmendmentUndone or ApprovalRedated or NotesTaken => Parts.Minutes,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
+        LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved => Parts.LateRecord,
+        LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
+        LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
+        LateRecordEnded => Parts.Whole,
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or OfficesSettled => Parts.None,
+        Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
+
+        // These events are only news for other streams.
+        Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,
+    };
+}

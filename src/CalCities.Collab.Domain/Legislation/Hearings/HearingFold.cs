@@ -1,0 +1,131 @@
+using CalCities.Collab.BillNumbers;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>What each event does to a <see cref="HearingView"/>, in the grain and on every host that shows the hearing.</summary>
+internal static class HearingFold
+{
+    public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
+    {
+        HearingEvent.Announced e => view with { Committee = HearingView.OrIfEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
+        HearingEvent.Arranged e => view with { ByStaff = e.Words },
+        HearingEvent.Rearranged => view,
+        HearingEvent.Listed e => Listed(view, e),
+        HearingEvent.VoteMarked e => VoteMarked(view, e),
+        HearingEvent.Reported e => Reported(view, e, recorded),
+        HearingEvent.ResultsReported e => ResultsReported(view, e, recorded),
+        HearingEvent.Confirmed e => Confirmed(view, e, recorded),
+        HearingEvent.Struck e => Struck(view, e, recorded),
+        HearingEvent.RollCalled e => RollCalled(view, e, recorded),
+        HearingEvent.RecordTaken e => RecordTaken(view, e, recorded),
+        HearingEvent.VideoSet e => view with { Video = e.Address },
+        HearingEvent.ReporterAdded e => view with { Reporters = view.Reporters.Add(new HearingReporter(e.Member, e.By)) },
+        HearingEvent.ReporterRemoved e => view with { Reporters = view.Reporters.RemoveAll(one => one.Member == e.Member) },
+        HearingEvent.LetterReminderSet e =>
+            view with { Reminder = new LetterReminder(e.Due, SentFor: [], WasEverSent: view.Reminder is { WasEverSent: true }) },
+        HearingEvent.LettersDueSoon e => view with { Reminder = LetterReminder.After(view.Reminder, e) },
+    };
+
+    private static HearingView Listed(HearingView view, HearingEvent.Listed e)
+    {
+        var unchanged = view.Bills.Where(known => e.Bills.All(listed => listed.Bill != known.Bill));
+        var changed = e.Bills.Select(listed => BillAfterListing(view, e.Source, listed));
+        return view with { Bills = InFileOrder(unchanged.Concat(changed)) };
+    }
+
+    private static BillHeard BillAfterListing(HearingView view, ListSource source, ListedBill listed)
+    {
+        var before = FindOrCreate(view, listed.Bill, listed.Number);
+        var after = before.ListedBy(source, listed).AsRecorded(listed.Now);
+        if (after.ByStaff == before.ByStaff)
+            return after;
+
+        // A bill that is canceled while the whole hearing is canceled comes back with the hearing.
+        return after with { IsOffWithHearing = view.IsCancelled && after.ByStaff == HearingStatus.Cancelled };
+    }
+
+    private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
+    {
+        var bill = e.Mark.ApplyTo(view.Find(e.Bill)!);
+        return WithBill(view, bill) with { Calling = e.Bill, MarkCount = view.MarkCount + 1 };
+    }
+
+    private static HearingView Reported(HearingView view, HearingEvent.Reported e, Recorded<HearingEvent> recorded)
+    {
+        var entry = new HearingEntry(e.Entry, e.Moment, recorded.Time, recorded.Actor.Member, e.By, e.IsConfirmed, StruckBy: null)
+        {
+            Seats = e.Seats,
+            Votes = e.Votes ?? [],
+        };
+        var before = view.Find(e.Bill)!;
+        var after = before with { Entries = before.Entries.Add(entry) };
+        return WithNewOutcome(view, after, recorded) with { LastEntry = e.Entry, Calling = null };
+    }
+
+    private static HearingView ResultsReported(HearingView view, HearingEvent.ResultsReported e, Recorded<HearingEvent> recorded)
+    {
+        foreach (var result in e.Results)
+        {
+            var report = new HearingEvent.Reported(result.Entry, result.Bill, result.Moment, IsConfirmed: true, e.By);
+            view = Reported(view, report, recorded);
+        }
+
+        return view;
+    }
+
+    private static HearingView Confirmed(HearingView view, HearingEvent.Confirmed e, Recorded<HearingEvent> recorded)
+    {
+        var bill = view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { IsConfirmed = true });
+        return WithNewOutcome(view, bill, recorded);
+    }
+
+    private static HearingView Struck(HearingView view, HearingEvent.Struck e, Recorded<HearingEvent> recorded)
+    {
+        var bill = view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { StruckBy = e.By });
+        bill = RollMark.AfterStrike(bill, e.By);
+        return WithNewOutcome(view, bill, recorded);
+    }
+
+    private static HearingView RollCalled(HearingView view, HearingEvent.RollCalled e, Recorded<HearingEvent> recorded)
+    {
+        var hearing = new HearingId(recorded.Stream.Key);
+        var bill = FindOrCreate(view, e.Bill, e.Number).WithRoll(hearing, e.Roll);
+        return WithNewOutcome(view, bill, recorded);
+    }
+
+    private static HearingView RecordTaken(HearingView view, HearingEvent.RecordTaken e, Recorded<HearingEvent> recorded)
+    {
+        var named = view with { Committee = HearingView.OrIfEmpty(view.Committee, e.Record.Committee) };
+        var bill = FindOrCreate(view, e.Bill, e.Number) with { Record = e.Record };
+        return WithNewOutcome(named, bill, recorded);
+    }
+
+    /// <summary>Puts a changed bill into the view, with its outcome worked out again.</summary>
+    private static HearingView WithNewOutcome(HearingView view, BillHeard bill, Recorded<HearingEvent> recorded)
+    {
+        var outcome = Outcomes.Of(bill.Entries, bill.Record);
+
+        // A RollCalled event notified nobody when it was stored, so it doesn't count as told.
+        var told = recorded.Event is HearingEvent.RollCalled ? bill.Told : ToldOutcome.After(bill, recorded.Version);
+        return WithBill(view, bill with { Outcome = outcome, Told = told });
+    }
+
+    private static HearingView WithBill(HearingView view, BillHeard bill)
+    {
+        if (view.Find(bill.Bill) is { } known)
+            return view with { Bills = view.Bills.Replace(known, bill) };
+        return view with { Bills = InFileOrder(view.Bills.Add(bill)) };
+    }
+
+    private static BillHeard FindOrCreate(HearingView view, BillId bill, string number) =>
+        view.Find(bill) ?? BillHeard.New(bill, number);
+
+    /// <summary>Bills without a known place in the file come after the others, by kind and number.</summary>
+    private static ImmutableArray<BillHeard> InFileOrder(IEnumerable<BillHeard> bills) =>
+    [
+        .. bills
+            .OrderBy(bill => bill.Item ?? int.MaxValue)
+            .ThenBy(bill => bill.Bill.Number?.Measure, StringComparer.Ordinal)
+            .ThenBy(bill => bill.Bill.Number?.Number),
+    ];
+}

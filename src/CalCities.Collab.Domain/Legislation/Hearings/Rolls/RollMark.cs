@@ -1,0 +1,42 @@
+using CalCities.Collab.Bills;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>A legislator's vote as a reporter entered it.</summary>
+public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
+{
+    /// <summary>The ayes and noes of the bill's latest roll.</summary>
+    public static ImmutableArray<MemberVote> VotesOn(BillHeard bill) =>
+        [.. bill.Marks.Where(mark => mark.Round == bill.Round).Select(mark => mark.Vote)];
+
+    /// <summary>Taking back every report of a roll also takes out its votes, though a member can't take out staff's.</summary>
+    internal static BillHeard AfterStrike(BillHeard bill, Byline by)
+    {
+        var isStillReported = bill.IsDone || OpenRoll.Reports(bill).Count > 0;
+        if (isStillReported)
+            return bill;
+
+        var isStruckByStaff = by.Duty == Duty.Staff;
+        var remaining = bill.Marks.RemoveAll(mark => mark.Round == bill.Round && (isStruckByStaff || !mark.IsByStaff));
+        return bill with { Marks = remaining };
+    }
+
+    /// <summary>A mark replaces the same legislator's earlier one in the same roll.</summary>
+    internal bool Replaces(RollMark other)
+    {
+        if (Round != other.Round || Vote.Legislator != other.Vote.Legislator)
+            return false;
+
+        // Legislators whom the Legislature's extract doesn't have yet can be told apart only by name.
+        return Vote.Legislator is not null || Vote.Name == other.Vote.Name;
+    }
+
+    /// <summary>A mark of "not voting" only takes out the earlier mark.</summary>
+    internal BillHeard ApplyTo(BillHeard bill)
+    {
+        var marks = bill.Marks.RemoveAll(Replaces);
+        if (Vote.Ballot != Ballot.NotVoting)
+            marks = marks.Add(this);
+        return bill with { Marks = marks };
+    }
+}
