@@ -6,12 +6,12 @@ namespace CalCities.Collab.Live.SharedViews;
 /// </summary>
 internal sealed class ChangeNotifier : IDisposable
 {
-    /// <summary>Faster than this no reader sees a difference, and each round renders every page.</summary>
+    /// <summary>A shorter interval would make no difference to a reader, and each round renders every page.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     private const int PagesInATurn = 16;
 
-    /// <summary>The other half sends what was rendered, and takes commands.</summary>
+    /// <summary>Pages render on half of the processors. The other half sends what was rendered, and takes commands.</summary>
     private static readonly ParallelOptions HalfTheProcessors =
         new() { MaxDegreeOfParallelism = Math.Max(1, Environment.ProcessorCount / 2) };
 
@@ -26,7 +26,10 @@ internal sealed class ChangeNotifier : IDisposable
 
     public ChangeNotifier(TimeProvider clock, Func<ISubscriber[]> subscribers)
     {
-        (this.clock, this.subscribers) = (clock, subscribers);
+        this.clock = clock;
+        this.subscribers = subscribers;
+
+        // The last round is dated a minute back, so that the first one need not wait.
         lastBegun = clock.GetTimestamp() - (60 * clock.TimestampFrequency);
         timer = clock.CreateTimer(_ => Begin(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -53,7 +56,8 @@ internal sealed class ChangeNotifier : IDisposable
     {
         if (isUnderWay || isDisposed || !isDue)
             return;
-        if (Interval - clock.GetElapsedTime(lastBegun) is { Ticks: > 0 } wait)
+        var wait = Interval - clock.GetElapsedTime(lastBegun);
+        if (wait > TimeSpan.Zero)
             timer.Change(wait, Timeout.InfiniteTimeSpan);
         else
             Begin();
@@ -65,7 +69,9 @@ internal sealed class ChangeNotifier : IDisposable
         {
             if (isUnderWay || !isDue)
                 return;
-            (isUnderWay, isDue, lastBegun) = (true, false, clock.GetTimestamp());
+            lastBegun = clock.GetTimestamp();
+            isUnderWay = true;
+            isDue = false;
         }
 
         ThreadPool.UnsafeQueueUserWorkItem(static notifier => _ = notifier.NotifyAll(), this, preferLocal: false);
@@ -75,10 +81,13 @@ internal sealed class ChangeNotifier : IDisposable
     {
         try
         {
-            await Parallel.ForEachAsync(subscribers().Chunk(PagesInATurn), HalfTheProcessors, static async (some, _) =>
+            var batches = subscribers().Chunk(PagesInATurn);
+            await Parallel.ForEachAsync(batches, HalfTheProcessors, static async (batch, _) =>
             {
-                foreach (var subscriber in some)
+                foreach (var subscriber in batch)
                     subscriber.Changed();
+
+                // Other work on the thread pool, such as a ballot, gets its turn between two batches.
                 await Task.Yield();
             });
         }

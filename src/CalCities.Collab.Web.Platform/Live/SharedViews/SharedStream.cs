@@ -2,20 +2,6 @@ using System.Runtime.InteropServices;
 
 namespace CalCities.Collab.Live.SharedViews;
 
-/// <summary>A stream's unfiltered view at one version, and when its last event was recorded.</summary>
-internal sealed record StreamSnapshot<TView, TEvent>(TView View, long Version, DateTimeOffset? ChangedAt)
-    where TView : class, IView<TView, TEvent>
-{
-    /// <summary>A stream without events looks just like one that the viewer may not see.</summary>
-    public Seen<TView> SeenBy<TVisibility>(Viewer viewer) where TVisibility : IVisibility<TView, TEvent>
-    {
-        if (Version == 0 || TVisibility.For(viewer, View) is not { } visible)
-            return default;
-        var version = TVisibility.PageVersion(viewer, View, Version);
-        return new(visible, version, version == Version ? ChangedAt : null);
-    }
-}
-
 /// <summary>
 /// One stream, folded once for all pages of this host. Its grain sends the events of each commit. Those may get lost or come twice, so only
 /// the next version is folded, and a gap is read from the log.
@@ -23,23 +9,29 @@ internal sealed record StreamSnapshot<TView, TEvent>(TView View, long Version, D
 internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent>
     where TView : class, IView<TView, TEvent>
 {
-    /// <summary>At least so many events stay in memory for API clients. An assembly's ballots come in by the hundred.</summary>
+    /// <summary>At least this many events stay in memory for API clients. An assembly's ballots come in by the hundred.</summary>
     public const int TailLength = 1_024;
 
     private readonly StreamId stream;
     private readonly IStreamGrain<TEvent> grain;
-    private readonly List<Recorded<TEvent>> tail = [];
-    private ImmutableArray<ISubscriber> unthrottled = [];
-    private IFollower<TEvent>? reference;
 
-    /// <summary>The highest version that is known to be committed.</summary>
-    private long committed;
+    /// <summary>The tail has the latest events that were folded, in order and without gaps.</summary>
+    private readonly List<Recorded<TEvent>> tail = [];
+
+    private ImmutableArray<ISubscriber> unthrottledSubscribers = [];
+
+    /// <summary>The grain calls this object through this Orleans reference.</summary>
+    private IFollower<TEvent>? followerReference;
+
+    /// <summary>The highest version that is known to be committed. The view may not have it yet.</summary>
+    private long committedVersion;
 
     public SharedStream(LiveTopics topics, StreamId stream) : base(topics, stream)
     {
-        (this.stream, grain) = (stream, Source.Stream<TEvent>(stream));
-        Now = new(TView.Blank(stream), 0, null);
-        Presence = new(Clock, MaxPresent, signals => _ = Signal(signals), () => SubscriberCount, NotifySubscribers);
+        this.stream = stream;
+        grain = Source.Stream<TEvent>(stream);
+        Now = new StreamSnapshot<TView, TEvent>(TView.Blank(stream), Version: 0, ChangedAt: null);
+        Presence = new PresenceList(Clock, MaxPresent, signals => _ = Signal(signals), () => SubscriberCount, NotifySubscribers);
     }
 
     public static int MaxPresent => TView.MaxPresent;
@@ -48,27 +40,37 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
 
     public PresenceList Presence { get; }
 
-    protected override bool IsWorthKeeping => Now.Version > 0 && State is LiveState.Live or LiveState.Behind;
+    protected override bool IsWorthKeeping => Now.Version > 0 && State is (LiveState.Live or LiveState.Behind);
 
-    private bool IsBehind => Now.Version < Volatile.Read(ref committed) && State != LiveState.Broken && !Stopping.IsCancellationRequested;
-
-    Task IFollower<TEvent>.Advanced(StreamId told, ImmutableArray<Recorded<TEvent>> events)
+    private bool NeedsToCatchUp
     {
-        if (told == stream && !events.IsDefault)
-            Fold(events);
-        if (IsBehind)
+        get
+        {
+            var lacksEvents = Now.Version < Volatile.Read(ref committedVersion);
+            return lacksEvents && State != LiveState.Broken && !Stopping.IsCancellationRequested;
+        }
+    }
+
+    /// <summary>The grain calls this after each commit. If a gap remains, <see cref="Update"/> reads it from the log.</summary>
+    Task IFollower<TEvent>.Advanced(StreamId source, ImmutableArray<Recorded<TEvent>> events)
+    {
+        if (source == stream && !events.IsDefault)
+            FoldAndNotify(events);
+        if (NeedsToCatchUp)
             Wake();
         return Task.CompletedTask;
     }
 
-    Task IFollower<TEvent>.Signalled(StreamId told, ImmutableArray<PresenceSignal> signals)
+    Task IFollower<TEvent>.Signalled(StreamId source, ImmutableArray<PresenceSignal> signals)
     {
-        foreach (var signal in told == stream ? signals : [])
+        if (source != stream)
+            return Task.CompletedTask;
+        foreach (var signal in signals)
             Presence.Receive(signal);
         return Task.CompletedTask;
     }
 
-    Task IFollower<TEvent>.Left(StreamId told)
+    Task IFollower<TEvent>.Left(StreamId source)
     {
         Renew();
         return Task.CompletedTask;
@@ -78,7 +80,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
     public Task<bool> Reach(long version, TimeSpan atMost, CancellationToken cancel)
     {
         NoteCommitted(version);
-        if (IsBehind)
+        if (NeedsToCatchUp)
             Wake();
         return WaitUntil(() => Now.Version >= version, atMost, cancel);
     }
@@ -90,19 +92,27 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         {
             if (after >= Now.Version)
                 return [];
-            if (tail[0].Version <= after + 1)
-                return [.. CollectionsMarshal.AsSpan(tail)[(int)(after + 1 - tail[0].Version)..]];
+
+            var firstWanted = after + 1;
+            var firstInTail = tail[0].Version;
+            if (firstWanted >= firstInTail)
+            {
+                var start = (int)(firstWanted - firstInTail);
+                return [.. CollectionsMarshal.AsSpan(tail)[start..]];
+            }
         }
 
-        return [.. (await grain.ReadAfter(after)).Events.TakeWhile(recorded => recorded.Version <= Now.Version)];
+        var page = await grain.ReadAfter(after);
+        return [.. page.Events.TakeWhile(recorded => recorded.Version <= Now.Version)];
     }
 
-    /// <summary>For a subscriber that renders nothing when it is notified, and so need not wait for the pages' turn.</summary>
-    public void NotifyAtOnce(ISubscriber subscriber) => ImmutableInterlocked.Update(ref unthrottled, all => all.Add(subscriber));
+    /// <summary>Exempts a subscriber from throttling. That suits one that renders nothing when it is notified.</summary>
+    public void NotifyAtOnce(ISubscriber subscriber) =>
+        ImmutableInterlocked.Update(ref unthrottledSubscribers, all => all.Add(subscriber));
 
     public override void Leave(ISubscriber subscriber)
     {
-        ImmutableInterlocked.Update(ref unthrottled, all => all.Remove(subscriber));
+        ImmutableInterlocked.Update(ref unthrottledSubscribers, all => all.Remove(subscriber));
         base.Leave(subscriber);
     }
 
@@ -122,13 +132,18 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
     protected override async Task Update(bool renew)
     {
         if (renew)
-            NoteCommitted(await grain.Follow(reference ??= Source.Reference<IFollower<TEvent>>(this)));
-        while (IsBehind)
+        {
+            followerReference ??= Source.Reference<IFollower<TEvent>>(this);
+            var version = await grain.Follow(followerReference);
+            NoteCommitted(version);
+        }
+
+        while (NeedsToCatchUp)
         {
             var page = await grain.ReadAfter(Now.Version);
             NoteCommitted(page.Committed);
-            Fold(page.Events);
-            if (page.Events.IsEmpty && IsBehind)
+            FoldAndNotify(page.Events);
+            if (page.Events.IsEmpty && NeedsToCatchUp)
                 throw new InvalidOperationException($"{stream} ends at version {Now.Version}, before one that was committed.");
         }
     }
@@ -136,46 +151,55 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
     protected override Task End()
     {
         Presence.Dispose();
-        return Unfollow(reference, grain.Unfollow);
+        return Unfollow(followerReference, grain.Unfollow);
     }
 
     private void NoteCommitted(long version)
     {
         lock (Gate)
-            committed = Math.Max(committed, version);
+            committedVersion = Math.Max(committedVersion, version);
     }
 
-    private void Fold(ImmutableArray<Recorded<TEvent>> events)
+    private void FoldAndNotify(ImmutableArray<Recorded<TEvent>> events)
     {
         lock (Gate)
         {
-            // Readers take no lock, and must not see half of a commit.
-            var folded = events.Aggregate(Now, FoldIfNext);
+            var folded = Now;
+            foreach (var recorded in events)
+                folded = FoldIfNext(folded, recorded);
             if (ReferenceEquals(folded, Now))
                 return;
+
+            // The snapshot is replaced only once, because readers take no lock and must not see half of a commit.
             Now = folded;
         }
 
-        foreach (var subscriber in unthrottled)
+        foreach (var subscriber in unthrottledSubscribers)
             subscriber.Changed();
         NotifySubscribers();
     }
 
     private StreamSnapshot<TView, TEvent> FoldIfNext(StreamSnapshot<TView, TEvent> before, Recorded<TEvent> recorded)
     {
-        if (recorded.Version > before.Version + 1)
+        var nextVersion = before.Version + 1;
+        var followsGap = recorded.Version > nextVersion;
+        if (followsGap)
+        {
             NoteCommitted(recorded.Version);
-        if (recorded.Version != before.Version + 1 || State == LiveState.Broken)
             return before;
+        }
+
+        var isAlreadyFolded = recorded.Version < nextVersion;
+        if (isAlreadyFolded || State == LiveState.Broken)
+            return before;
+
         try
         {
             var view = TView.Fold(before.View, recorded);
-            tail.Add(recorded);
-            if (tail.Count >= 2 * TailLength)
-                tail.RemoveRange(0, TailLength);
+            AddToTail(recorded);
             if (recorded.Actor.Member is { } author)
                 Presence.StopWriting(author);
-            return new(view, recorded.Version, recorded.Time);
+            return new StreamSnapshot<TView, TEvent>(view, recorded.Version, recorded.Time);
         }
         catch (Exception failure) // An event is never skipped: the pages end before it, and say so.
         {
@@ -185,5 +209,13 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
             Wake();
             return before;
         }
+    }
+
+    /// <summary>The tail is trimmed by half at a time, because removing from a list's start moves all other events.</summary>
+    private void AddToTail(Recorded<TEvent> recorded)
+    {
+        tail.Add(recorded);
+        if (tail.Count >= 2 * TailLength)
+            tail.RemoveRange(0, TailLength);
     }
 }

@@ -37,14 +37,20 @@ internal abstract class SharedView
     private readonly ChangeNotifier notifier;
     private TaskCompletionSource? nextChange;
 
-    /// <summary>Ends the pause after a failure.</summary>
+    /// <summary>Completing this ends the pause after a failure.</summary>
     private volatile TaskCompletionSource? retryNow;
-    private bool started, isIdle, dropped;
+
+    private bool started;
+    private bool isIdle;
+    private bool dropped;
+
+    /// <summary>This flag is 1 while the view must register with its grain again.</summary>
     private int renewalDue = 1;
 
     protected SharedView(LiveTopics topics, object key)
     {
-        (Topics, this.key) = (topics, key);
+        Topics = topics;
+        this.key = key;
         idle = Clock.CreateTimer(_ => Drop(evenIfWatched: false), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         notifier = new(Clock, Subscribers);
     }
@@ -93,7 +99,8 @@ internal abstract class SharedView
         var toDrop = this;
         lock (Gate)
         {
-            if (!subscribers.Remove(subscriber) || subscribers.Count > 0 || dropped)
+            var wasSubscribed = subscribers.Remove(subscriber);
+            if (!wasSubscribed || subscribers.Count > 0 || dropped)
                 return;
             if (IsWorthKeeping)
             {
@@ -165,14 +172,20 @@ internal abstract class SharedView
     /// <summary>Waits until a change makes the condition true; false if that takes too long, or the view is broken.</summary>
     protected async Task<bool> WaitUntil(Func<bool> condition, TimeSpan atMost, CancellationToken cancel)
     {
-        for (var since = Clock.GetTimestamp(); atMost - Clock.GetElapsedTime(since) is { Ticks: > 0 } left;)
+        var startedAt = Clock.GetTimestamp();
+        while (true)
         {
+            var left = atMost - Clock.GetElapsedTime(startedAt);
+            if (left <= TimeSpan.Zero)
+                break;
+
             Task changed;
             lock (Gate)
             {
                 if (condition() || State == LiveState.Broken)
                     break;
-                changed = (nextChange ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+                nextChange ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+                changed = nextChange.Task;
             }
 
             await changed.WaitAsync(left, Clock, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -205,7 +218,8 @@ internal abstract class SharedView
     {
         lock (Gate)
         {
-            if (subscribers.Count > 0 && !evenIfWatched || dropped)
+            var isStillNeeded = subscribers.Count > 0 && !evenIfWatched;
+            if (isStillNeeded || dropped)
                 return;
             dropped = true;
             if (isIdle)
@@ -243,9 +257,9 @@ internal abstract class SharedView
                 Interlocked.Exchange(ref renewalDue, 1);
                 retryNow = new(TaskCreationOptions.RunContinuationsAsynchronously);
                 SetState(LiveState.Behind);
-                var pause = FirstPause * Math.Pow(2, Math.Min(failures++, 10));
-                await retryNow.Task.WaitAsync(pause < LongestPause ? pause : LongestPause, Clock, stop.Token)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                var pause = PauseAfter(failures);
+                failures++;
+                await retryNow.Task.WaitAsync(pause, Clock, stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
 
@@ -259,5 +273,12 @@ internal abstract class SharedView
         }
 
         ended.TrySetResult();
+    }
+
+    private static TimeSpan PauseAfter(int earlierFailures)
+    {
+        var doublings = Math.Min(earlierFailures, 10);
+        var pause = FirstPause * Math.Pow(2, doublings);
+        return pause < LongestPause ? pause : LongestPause;
     }
 }

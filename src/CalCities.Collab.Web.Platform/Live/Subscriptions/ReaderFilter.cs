@@ -11,17 +11,24 @@ internal sealed class ReaderFilter<TShared, TVisible>(Func<Viewer, TShared, TVis
 
     public bool HasFailed { get; private set; }
 
-    /// <param name="viewer">Null, for a suspended member, sees nothing.</param>
+    /// <param name="viewer">A suspended member's is null, and sees nothing.</param>
     public TVisible? Apply(Viewer? viewer, TShared? shared)
     {
-        if (ReferenceEquals(shared, lastShared) && ReferenceEquals(viewer, lastViewer))
+        var isUnchanged = ReferenceEquals(shared, lastShared) && ReferenceEquals(viewer, lastViewer);
+        if (isUnchanged)
             return visible;
-        (lastShared, lastViewer, visible, HasFailed) = (shared, viewer, default, false);
+
+        lastShared = shared;
+        lastViewer = viewer;
+        visible = default;
+        HasFailed = false;
         if (viewer is null || shared is null)
             return default;
+
         try
         {
-            return visible = visibility(viewer, shared);
+            visible = visibility(viewer, shared);
+            return visible;
         }
         catch (Exception failure) // A filter that fails shows nothing, rather than too much.
         {

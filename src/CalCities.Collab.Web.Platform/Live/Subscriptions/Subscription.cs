@@ -11,15 +11,20 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
     private protected static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
 
     private readonly SharedStream<MemberView, MemberEvent> account;
+
+    /// <summary>This delegate runs an action on the page's own thread, and then renders the page.</summary>
     private readonly Func<Action, Task> dispatch;
+
     private volatile bool isActive;
 
-    /// <summary>Changes that the page has yet to show. Those that come while it renders are shown together.</summary>
-    private int unshown;
+    /// <summary>Changes are counted until the page shows them, so that those that come while it renders are shown together.</summary>
+    private int pendingChanges;
 
     private protected Subscription(LiveTopics topics, MemberId member, Func<Action, Task> dispatch)
     {
-        (Topics, Member, this.dispatch) = (topics, member, dispatch);
+        Topics = topics;
+        Member = member;
+        this.dispatch = dispatch;
         account = topics.Join<MemberView, MemberEvent>(member.Stream, this);
     }
 
@@ -48,7 +53,8 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
     /// <summary>Waits for the first values. After ten seconds the page shows that it is loading, and is updated when they come.</summary>
     internal async Task Start(CancellationToken cancel)
     {
-        await Task.WhenAll(account.Ready, Ready(cancel)).WaitAsync(LongestWait, Topics.Clock, cancel)
+        var firstValues = Task.WhenAll(account.Ready, Ready(cancel));
+        await firstValues.WaitAsync(LongestWait, Topics.Clock, cancel)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         if (cancel.IsCancellationRequested)
         {
@@ -66,7 +72,7 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
     /// <summary>Lets the page show a command that the reader has just sent to a stream.</summary>
     internal abstract Task ShowOwnCommand(StreamId to, Outcome.Recorded outcome, CancellationToken cancel);
 
-    /// <summary>Without a connected browser, the reader isn't shown to others as here.</summary>
+    /// <summary>The reader is shown to others as here only while their browser is connected.</summary>
     internal virtual void SetConnected(bool isConnected)
     {
     }
@@ -79,18 +85,19 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
     /// <summary>Completes when the shared view, and whatever else decides what is shown of it, have their first values.</summary>
     private protected virtual Task Ready(CancellationToken cancel) => Shared.Ready;
 
-    /// <summary>It is the same object for as long as the permissions are.</summary>
+    /// <summary>The viewer stays the same object until the profile changes, because filters compare it by reference.</summary>
     private protected Viewer? CurrentViewer()
     {
         if (account.Now.View.Profile is not { } profile)
             return null;
-        return Viewer?.Profile == profile ? Viewer : new(Member, profile);
+        return Viewer?.Profile == profile ? Viewer : new Viewer(Member, profile);
     }
 
-    /// <summary>The worst of this state, the shared view's and the account's.</summary>
+    /// <summary>Returns the worst of three states: the given one, the shared view's and the account's.</summary>
     private protected LiveState WorstState(LiveState other = LiveState.Live)
     {
-        foreach (var state in (ReadOnlySpan<LiveState>)[LiveState.Broken, LiveState.Loading, LiveState.Behind])
+        ReadOnlySpan<LiveState> worstFirst = [LiveState.Broken, LiveState.Loading, LiveState.Behind];
+        foreach (var state in worstFirst)
         {
             if (state == other || state == Shared.State || state == account.State)
                 return state;
@@ -101,23 +108,29 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
 
     private protected void UpdatePage()
     {
-        if (Interlocked.Increment(ref unshown) == 1)
+        // Only the first pending change starts the loop, which also shows those that come while it runs.
+        var pending = Interlocked.Increment(ref pendingChanges);
+        if (pending == 1)
             _ = UpdateUntilCurrent();
     }
 
     private async Task UpdateUntilCurrent()
     {
-        for (var changes = 1; changes > 0; changes = Interlocked.Add(ref unshown, -changes))
+        var changesToShow = 1;
+        while (changesToShow > 0)
         {
             try
             {
                 if (isActive && HasVisibleChange())
                     await dispatch(RefreshForPage);
             }
-            catch (Exception failure) // The page may just have gone.
+            catch (Exception failure) // The page may just have been closed.
             {
                 Topics.Logger.LogDebug(failure, "A page couldn't be updated.");
             }
+
+            // The changes that remain after this subtraction came while the page rendered.
+            changesToShow = Interlocked.Add(ref pendingChanges, -changesToShow);
         }
     }
 }

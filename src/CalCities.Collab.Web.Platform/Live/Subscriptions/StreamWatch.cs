@@ -1,0 +1,250 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Live.SharedViews;
+
+namespace CalCities.Collab.Live.Subscriptions;
+
+/// <summary>
+/// Follows a <see cref="SharedStream{TView, TEvent}"/> for one reader, and filters it by the slice's visibility rule. Pages hold it
+/// as a <see cref="Watch{TView}"/>, so they need not name its other type arguments.
+/// </summary>
+public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
+    where TVisibility : IVisibility<TView, TEvent>
+    where TView : class, IView<TView, TEvent>
+{
+    private static readonly TimeSpan SignalEvery = TimeSpan.FromSeconds(2);
+
+    private readonly SharedStream<TView, TEvent> shared;
+    private readonly ReaderFilter<StreamSnapshot<TView, TEvent>, Seen<TView>> filter;
+    private TView? unfiltered;
+
+    /// <summary>The privacy settings of the group that can hide this stream from the reader. Most readers never need them.</summary>
+    private SharedPrivacy? privacy;
+
+    /// <summary>The page's last rendering is kept apart from the properties, because a CatchUp moves those ahead of it.</summary>
+    private PageValues rendered;
+
+    private bool showsPresence;
+    private bool isConnected = true;
+    private bool isHere;
+    private bool isDisposed;
+    private long? lastSignalAt;
+
+    public StreamWatch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> dispatch, bool present)
+        : base(topics, stream, member, dispatch)
+    {
+        showsPresence = present;
+        filter = new(static (viewer, now) => now.SeenBy<TVisibility>(viewer), topics.Logger);
+        shared = topics.Join<TView, TEvent>(stream, this);
+    }
+
+    /// <summary>The version up to which an API client may be told now that something happened.</summary>
+    public long ApiVersionLimit
+    {
+        get
+        {
+            lock (Gate)
+                return View is null ? 0 : Math.Min(Version, TVisibility.ApiVersionLimit(Viewer!, unfiltered!));
+        }
+    }
+
+    private protected override SharedView Shared => shared;
+
+    public void NotifyAtOnce() => shared.NotifyAtOnce(this);
+
+    public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) => Reach(outcome.Version, cancel);
+
+    /// <summary>Waits ten seconds at most until the view includes every command that was acknowledged before this call.</summary>
+    public async Task<bool> CatchUp(CancellationToken cancel)
+    {
+        var grain = Topics.Source.Stream<TEvent>(Stream);
+        var committedVersion = await grain.CommittedVersion().WaitAsync(cancel);
+        return await Reach(committedVersion, cancel);
+    }
+
+    /// <summary>Catches up in the same way, but returns false instead of throwing when the stream can't be read.</summary>
+    public async Task<bool> TryCatchUp(CancellationToken cancel)
+    {
+        try
+        {
+            return await CatchUp(cancel);
+        }
+        catch (Exception failure) when (!cancel.IsCancellationRequested)
+        {
+            Topics.Logger.LogWarning(failure, "The latest version of {Stream} can't be read.", Stream);
+            return false;
+        }
+    }
+
+    public override void Signal(string kind)
+    {
+        if (View is null)
+            return;
+        var isTooSoon = lastSignalAt is { } last && Topics.Clock.GetElapsedTime(last) < SignalEvery;
+        if (isTooSoon)
+            return;
+
+        lastSignalAt = Topics.Clock.GetTimestamp();
+        _ = shared.Signal([new PresenceSignal(Member, kind)]);
+    }
+
+    /// <summary>
+    /// The next events after a version, up to <see cref="ApiVersionLimit"/>. One that is hidden from the reader comes as null.
+    /// </summary>
+    public async ValueTask<ImmutableArray<(long Version, Recorded<TEvent>? Event)>> EventsAfter(long after)
+    {
+        var events = await shared.EventsAfter(after);
+        lock (Gate)
+        {
+            Refresh();
+            var versionLimit = View is null ? 0 : TVisibility.ApiVersionLimit(Viewer!, unfiltered!);
+            var visible = ImmutableArray.CreateBuilder<(long, Recorded<TEvent>?)>(events.Length);
+            foreach (var recorded in events)
+            {
+                if (recorded.Version > versionLimit)
+                    break;
+                var filtered = TVisibility.For(Viewer!, unfiltered!, recorded);
+                visible.Add((recorded.Version, filtered));
+            }
+
+            return visible.DrainToImmutable();
+        }
+    }
+
+    public override ValueTask DisposeAsync()
+    {
+        showsPresence = false;
+        UpdatePresence();
+        lock (Gate)
+            isDisposed = true;
+        privacy?.View.Leave(this);
+        return base.DisposeAsync();
+    }
+
+    internal override Task ShowOwnCommand(StreamId to, Outcome.Recorded outcome, CancellationToken cancel) =>
+        to == Stream ? CatchUp(outcome, cancel) : Task.CompletedTask;
+
+    internal override void SetConnected(bool isConnected)
+    {
+        this.isConnected = isConnected;
+        UpdatePresence();
+    }
+
+    /// <summary>A page doesn't render for a hidden event: the renderings would count a hidden roll call's ballots.</summary>
+    private protected override bool HasVisibleChange()
+    {
+        lock (Gate)
+        {
+            var now = shared.Now;
+            try
+            {
+                if (rendered.Version == 0)
+                    return true;
+                var viewer = CurrentViewer();
+                if (viewer is null || IsHiddenByGroup(viewer, now.View))
+                    return true;
+
+                var state = CurrentState();
+                var visibleVersion = TVisibility.PageVersion(viewer, now.View, now.Version);
+                return rendered != new PageValues(viewer, state, visibleVersion, shared.Presence.Current);
+            }
+            catch (Exception) // The filter runs into the same failure, and reports it.
+            {
+                return true;
+            }
+        }
+    }
+
+    private protected override async Task Ready(CancellationToken cancel)
+    {
+        await Task.WhenAll(shared.Ready, AccountReady);
+        lock (Gate)
+        {
+            if (CurrentViewer() is { } viewer)
+                FollowRestrictingGroup(viewer, shared.Now.View);
+        }
+
+        if (privacy is null)
+            return;
+        await privacy.CatchUp(cancel);
+        await privacy.View.Ready.WaitAsync(cancel);
+    }
+
+    private protected override void RefreshForPage()
+    {
+        lock (Gate)
+        {
+            Refresh();
+            rendered = new PageValues(Viewer, State, Version, Presence);
+        }
+    }
+
+    private async Task<bool> Reach(long version, CancellationToken cancel)
+    {
+        var isReached = await shared.Reach(version, LongestWait, cancel);
+        lock (Gate)
+            Refresh();
+        return isReached;
+    }
+
+    private void Refresh()
+    {
+        // The state is read before the snapshot, so that "live" never goes with a snapshot from before the stream was loaded.
+        var state = CurrentState();
+        var now = shared.Now;
+        Viewer = CurrentViewer();
+        unfiltered = now.View;
+
+        var isHidden = Viewer is not null && IsHiddenByGroup(Viewer, now.View);
+        var seen = isHidden ? default : filter.Apply(Viewer, now);
+        View = seen.View;
+        Version = seen.Version;
+
+        // The group may have been followed only just now, and its privacy settings may still be loading.
+        if (isHidden)
+            state = CurrentState();
+        Presence = View is null ? [] : shared.Presence.Current;
+        State = filter.HasFailed ? LiveState.Broken : state;
+        UpdatePresence();
+    }
+
+    private LiveState CurrentState() => WorstState(privacy?.View.State ?? LiveState.Live);
+
+    /// <summary>A group with hidden seats can hide its streams. They also stay hidden while its settings are unknown.</summary>
+    private bool IsHiddenByGroup(Viewer viewer, TView view)
+    {
+        var restrictingGroup = FollowRestrictingGroup(viewer, view);
+        if (restrictingGroup is not { } group)
+            return false;
+        if (privacy?.Now is not { } settings)
+            return true;
+        return !SeatRights.MayReadRecords(viewer.Profile, group, settings);
+    }
+
+    /// <summary>Returns the group that can hide the stream from this reader, and follows it from the first time on.</summary>
+    private GroupId? FollowRestrictingGroup(Viewer viewer, TView view)
+    {
+        var restrictingGroup = TVisibility.RestrictingGroup(viewer, Stream, view);
+        if (restrictingGroup is { } group && !isDisposed)
+            privacy ??= SharedPrivacy.Join(Topics, group, this);
+        return restrictingGroup;
+    }
+
+    private void UpdatePresence()
+    {
+        lock (Gate)
+        {
+            var shouldBeHere = showsPresence && isConnected && View is not null;
+            if (isHere == shouldBeHere)
+                return;
+
+            isHere = shouldBeHere;
+            if (isHere)
+                shared.Presence.Arrive(Member);
+            else
+                shared.Presence.Depart(Member);
+        }
+    }
+
+    /// <summary>A page renders again only when one of these values has changed.</summary>
+    private readonly record struct PageValues(Viewer? Viewer, LiveState State, long Version, ImmutableArray<PresenceSignal> Presence);
+}
