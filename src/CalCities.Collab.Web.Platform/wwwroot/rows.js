@@ -10,30 +10,41 @@ const numberOf = row => Number(row.getAttribute('data-row'));
 /** @param {Node} one @param {Node} other */
 const precedes = (one, other) => !!(one.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING);
 
+/** @param {[number, number]} range The first and the last number. */
+const numbersIn = ([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step);
+
 class Rows {
-  /** @type {Map<number, Element>} */
+  /** The rows that came as HTML, by their number. @type {Map<number, Element>} */
   sent = new Map();
-  /** @type {number[]} */
+
+  /** The numbers of the rows to show, in their order. @type {number[]} */
   order = [];
+
   /** @type {Element | null} */
   list = null;
-  /** Moving a row takes the focus from it, so one that stands in its place stays. @type {WeakSet<Element>} */
+
+  /** The rows that were put in their place. Moving a row takes the focus from it, so these stay if they can. @type {WeakSet<Element>} */
   placed = new WeakSet();
 
   /** @param {HtmlPatch} patch */
   apply({ parts, order, announcement }) {
-    this.order = order.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step));
-    for (const row of Object.values(parts).map(parse)) {
-      const shown = this.sent.get(numberOf(row));
-      if (shown) update(shown, row, ['open', 'aria-busy']);
-      else this.sent.set(numberOf(row), row);
-    }
+    this.order = order.flatMap(numbersIn);
+    for (const html of Object.values(parts)) this.take(parse(html));
+
     const wanted = new Set(this.order);
-    for (const number of this.sent.keys()) if (!wanted.has(number)) this.drop(number);
+    for (const number of this.sent.keys()) {
+      if (!wanted.has(number)) this.drop(number);
+    }
+
     this.arrange();
-    // The same words again would not be a change, and so not be spoken.
-    const status = this.list?.nextElementSibling;
-    if (announcement && status) status.textContent = status.textContent === announcement ? `${announcement}\u00a0` : announcement;
+    if (announcement) this.announce(announcement);
+  }
+
+  /** @param {Element} row */
+  take(row) {
+    const shown = this.sent.get(numberOf(row));
+    if (shown) update(shown, row, ['open', 'aria-busy']);
+    else this.sent.set(numberOf(row), row);
   }
 
   /** @param {number} number */
@@ -42,16 +53,33 @@ class Rows {
     this.sent.delete(number);
   }
 
+  /** @param {string} words */
+  announce(words) {
+    const status = this.list?.nextElementSibling;
+    if (!status) return;
+
+    // A screen reader speaks only a change, so the same words get a space at their end.
+    const isRepeat = status.textContent === words;
+    status.textContent = isRepeat ? `${words}\u00a0` : words;
+  }
+
+  /** Puts the rows in their order, from the last to the first. */
   arrange() {
-    if (!this.list) return;
-    const drawn = new Map([...this.list.children].filter(row => this.sent.get(numberOf(row)) !== row).map(row => [numberOf(row), row]));
+    const { list } = this;
+    if (!list) return;
+
+    const blazorRows = [...list.children].filter(row => this.sent.get(numberOf(row)) !== row);
+    const drawnByBlazor = new Map(blazorRows.map(row => [numberOf(row), row]));
+
     /** @type {Element | null} */
     let next = null;
     for (const number of [...this.order].reverse()) {
-      if (drawn.has(number)) this.sent.get(number)?.remove();
-      const row = drawn.get(number) ?? this.sent.get(number);
+      if (drawnByBlazor.has(number)) this.sent.get(number)?.remove();
+      const row = drawnByBlazor.get(number) ?? this.sent.get(number);
       if (!row) continue;
-      if (row.parentNode !== this.list || !this.placed.has(row) || (next && !precedes(row, next))) this.list.insertBefore(row, next);
+
+      const isInPlace = row.parentNode === list && this.placed.has(row) && (!next || precedes(row, next));
+      if (!isInPlace) list.insertBefore(row, next);
       this.placed.add(row);
       next = row;
     }
@@ -59,7 +87,7 @@ class Rows {
   }
 }
 
-/** The first rows come just before their list. @type {Map<string, Rows>} */
+/** Each list's rows, by the name of its feed. The first rows arrive just before their list does. @type {Map<string, Rows>} */
 const feeds = new Map();
 
 /** @param {string} feed */
@@ -76,14 +104,16 @@ const patchRows = new Proxy({}, {
 });
 Object.assign(window, { patchRows });
 
-// It stands right after its list, so the rows are there before anything is painted. It is the list's live region too.
+// A row-feed stands right after its list, so the rows are there before anything is painted. It is the list's live region too.
 customElements.define('row-feed', class extends HTMLElement {
   watching = new MutationObserver(() => rowsOf(this.feed).arrange());
 
   get feed() { return this.getAttribute('feed') ?? ''; }
 
   connectedCallback() {
-    if (!this.feed) return;   // a first look
+    // A prerendered page has no feed, since Blazor draws all its rows.
+    if (!this.feed) return;
+
     const rows = rowsOf(this.feed);
     rows.list = /** @type {Element} */ (this.previousElementSibling);
     rows.arrange();

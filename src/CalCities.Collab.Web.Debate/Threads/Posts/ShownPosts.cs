@@ -6,33 +6,75 @@ namespace CalCities.Collab.Threads.Posts;
 /// <param name="channel">Null where Blazor draws every row: in a prerendered page.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
-    /// <summary>A new post or agreement is the same patch for most of a crowd. A reply changes two rows.</summary>
+    /// <summary>A new post or agreement is the same patch for most of a crowd. A reply changes two rows, so two make the key.</summary>
     private static readonly Memo<(string First, string Last, string? Announcement), HtmlPatch> SmallPatches = new(capacity: 16);
 
-    private PostList? before;
+    private PostList? postsBefore;
     private PostReader? readerBefore;
 
     /// <summary>The rows that don't go through the channel. It is the same list until they change.</summary>
     public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
 
+    /// <param name="announcement">What a screen reader should say of new posts, if anything.</param>
     public void Show(PostList posts, PostReader reader, string? announcement)
     {
-        var changed = posts.Since(before);
-        if (readerBefore is not null && reader != readerBefore)
-            changed = [.. changed.Union(LookDifferent(posts, reader))];
-        if (before is null || changed.Length > 0 || announcement is not null || (posts != before && !posts.All.SequenceEqual(before.All)))
-        {
-            var sent = channel is null ? [] : ForChannel(changed, reader);
-            channel?.Send(PatchOf(posts, sent, reader, announcement));
-            if (sent.Length < changed.Length || DrawnByBlazor.Count > 0)
-                SetDrawnByBlazor(channel is null ? posts.All : Array.FindAll(posts.All, reader.IsDrawnByBlazor));
-        }
+        var changed = ChangedRows(posts, reader);
+        if (changed.Length > 0 || announcement is not null || HasOtherRows(posts))
+            Update(posts, changed, reader, announcement);
 
-        (before, readerBefore) = (posts, reader);
+        postsBefore = posts;
+        readerBefore = reader;
     }
 
-    /// <summary>Nearly always all of them, and then nothing is copied.</summary>
-    private static SharedPost[] ForChannel(SharedPost[] rows, PostReader reader)
+    /// <summary>The rows whose post has changed, and those that this reader now sees differently.</summary>
+    private SharedPost[] ChangedRows(PostList posts, PostReader reader)
+    {
+        var changed = posts.Since(postsBefore);
+        if (readerBefore is null || reader == readerBefore)
+            return changed;
+
+        return WithRowsThatLookDifferent(changed, posts, reader, readerBefore);
+    }
+
+    private static SharedPost[] WithRowsThatLookDifferent(SharedPost[] changed, PostList posts, PostReader reader, PostReader before)
+    {
+        var lookDifferent = posts.All.Where(row =>
+            reader.LookOf(row) != before.LookOf(row) || reader.IsDrawnByBlazor(row) != before.IsDrawnByBlazor(row));
+        return [.. changed.Union(lookDifferent)];
+    }
+
+    /// <summary>True if rows have come, gone or moved, as with a new filter.</summary>
+    private bool HasOtherRows(PostList posts)
+    {
+        if (postsBefore is null)
+            return true;
+        return posts != postsBefore && !posts.All.SequenceEqual(postsBefore.All);
+    }
+
+    private void Update(PostList posts, SharedPost[] changed, PostReader reader, string? announcement)
+    {
+        if (channel is null)
+        {
+            SetDrawnByBlazor(posts.All);
+            return;
+        }
+
+        var sent = RowsForChannel(changed, reader);
+        channel.Send(PatchOf(posts, sent, reader, announcement));
+
+        var mayHaveOwnRows = sent.Length < changed.Length || DrawnByBlazor.Count > 0;
+        if (mayHaveOwnRows)
+            SetDrawnByBlazor(Array.FindAll(posts.All, reader.IsDrawnByBlazor));
+    }
+
+    private void SetDrawnByBlazor(SharedPost[] rows)
+    {
+        if (!rows.SequenceEqual(DrawnByBlazor))
+            DrawnByBlazor = rows;
+    }
+
+    /// <summary>Leaves out the rows that Blazor draws. There are nearly always none, and then nothing is copied.</summary>
+    private static SharedPost[] RowsForChannel(SharedPost[] rows, PostReader reader)
     {
         foreach (var row in rows)
         {
@@ -47,21 +89,18 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     {
         if (rows.Length is not (1 or 2))
             return NewPatch(posts, rows, reader, announcement);
-        return SmallPatches.Get(posts, (HtmlOf(rows[0], reader), HtmlOf(rows[^1], reader), announcement), (posts, rows, reader),
-            static (key, of) => NewPatch(of.posts, of.rows, of.reader, key.Announcement));
+
+        var key = (HtmlOf(rows[0], reader), HtmlOf(rows[^1], reader), announcement);
+        var inputs = (posts, rows, reader);
+        return SmallPatches.Get(posts, key, inputs,
+            static (key, input) => NewPatch(input.posts, input.rows, input.reader, key.Announcement));
     }
 
-    private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, PostReader reader, string? announcement) =>
-        new(false, rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, reader), StringComparer.Ordinal))
-        {
-            Order = posts.NumberRanges,
-            Announcement = announcement,
-        };
+    private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
+    {
+        var htmlByAnchor = rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, reader), StringComparer.Ordinal);
+        return new HtmlPatch(false, htmlByAnchor) { Order = posts.NumberRanges, Announcement = announcement };
+    }
 
     private static string HtmlOf(SharedPost post, PostReader reader) => post.Html(reader.LookOf(post)).Markup.Value;
-
-    private IEnumerable<SharedPost> LookDifferent(PostList posts, PostReader reader) => posts.All.Where(post =>
-        (reader.IsDrawnByBlazor(post), reader.LookOf(post)) != (readerBefore!.IsDrawnByBlazor(post), readerBefore.LookOf(post)));
-
-    private void SetDrawnByBlazor(SharedPost[] drawn) => DrawnByBlazor = drawn.SequenceEqual(DrawnByBlazor) ? DrawnByBlazor : drawn;
 }

@@ -17,9 +17,12 @@ public sealed record BillInFile(BillHeard Heard, int Item, string Subject, strin
 public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint> Prints)
 {
     /// <summary>Null unless cities may be asked to call for a vote: the position holds on this text, and it is no ballot measure.</summary>
-    public bool? AsksForAye() =>
-        PositionDecider.GetFact(View) is PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league
-        && league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
+    public bool? AsksForAye()
+    {
+        if (PositionDecider.GetFact(View) is not PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league)
+            return null;
+        return league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
+    }
 
     /// <summary>"The league opposes it."; empty unless it asks for a vote.</summary>
     public string InWords() => AsksForAye() switch
@@ -36,7 +39,7 @@ public sealed record HearingBackground(
     HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions,
     Legislature Legislature, HearingMembers? Members)
 {
-    /// <summary>Each is for that city's officials alone.</summary>
+    /// <summary>The cities' own positions. Each is for that city's officials alone.</summary>
     public FrozenDictionary<(Cities.CityId, BillId), CitySide> OwnSides { get; init; } = [];
 
     /// <summary>Null if the city has recorded no position, and the league asks for no vote.</summary>
@@ -47,10 +50,10 @@ public sealed record HearingBackground(
 /// <summary>A hearing as every watcher sees it.</summary>
 public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile? UpNow, BillInFile? Next, bool IsLive, bool IsOver)
 {
-    /// <summary>Further back, a bill's row would change with every result of a suspense file.</summary>
+    /// <summary>A bill that waits behind more than this shows no count, which would change with every result of a suspense file.</summary>
     private const int MaxCounted = 50;
 
-    /// <summary>These go to every watcher with each vote.</summary>
+    /// <summary>The announcements go to every watcher with each vote, so they name few reports that were taken back.</summary>
     private const int MaxTakenBack = 10;
 
     /// <summary>The bill with the latest report.</summary>
@@ -59,12 +62,12 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
     public BillInFile? Featured => UpNow ?? Latest ?? FirstOfLeague;
 
-    /// <summary>It leads the page before the first report, and where nobody reports from the room.</summary>
+    /// <summary>The first bill with a position. It leads the page until there is a report.</summary>
     private BillInFile? FirstOfLeague => Bills
         .Where(bill => bill is { Heard.Standing: HearingStatus.Set, Position.View.InForce: not null })
         .MaxBy(bill => bill.Position!.AsksForAye() is not null);
 
-    /// <summary>For screen readers: what was taken back, and the latest report. One that is the latest again is no news.</summary>
+    /// <summary>For screen readers: what was taken back, and the latest report, unless a later one was taken back.</summary>
     public IEnumerable<string> Announcements()
     {
         var struck = (from bill in Bills
@@ -80,30 +83,59 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
 
     public static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
     {
-        var isOver = view.Bills.Any(bill => bill.Last is not null || bill.IsOfficial)
-            && view.Bills.All(bill => bill.Standing != HearingStatus.Set || bill.IsFinished());
-        var heard = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.Last?.At);
-        var isLive = background.Row is { } row && (row with { Heard = heard, IsOver = isOver }).IsLive(now);
-        var up = isLive ? view.UpNow : null;
-        var places = (isLive ? view.Waiting() : []).Index().ToDictionary(waiting => waiting.Item.Bill, waiting => waiting.Index);
-        var listed = view.Bills.Where(bill => bill.Standing != HearingStatus.Gone || background.Row is not { Hearing.IsFloor: true });
-        ImmutableArray<BillInFile> bills =
-        [
-            .. listed.Select((bill, place) => new BillInFile(
-                bill, place + 1, background.Subjects.GetValueOrDefault(bill.Bill, ""),
-                bill == up ? "Up now" : StatusOf(bill, places.GetValueOrDefault(bill.Bill, -1)),
-                background.Positions.GetValueOrDefault(bill.Bill))),
-        ];
-        var next = bills.FirstOrDefault(bill => places.GetValueOrDefault(bill.Heard.Bill, -1) == 0);
-        return new(bills, bills.FirstOrDefault(bill => bill.Heard == up), next, isLive, isOver);
+        var isOver = HasEnded(view);
+        var lastReportAt = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.Last?.At);
+        var isLive = background.Row is { } row && (row with { Heard = lastReportAt, IsOver = isOver }).IsLive(now);
+        var upNow = isLive ? view.UpNow : null;
+        var waiting = isLive ? view.Waiting().ToList() : [];
+
+        var bills = ListBills(view, background, upNow, waiting);
+        var billUpNow = bills.FirstOrDefault(bill => bill.Heard == upNow);
+        var next = waiting is [var first, ..] ? bills.FirstOrDefault(bill => bill.Heard.Bill == first.Bill) : null;
+        return new WatchedHearing(bills, billUpNow, next, isLive, isOver);
     }
 
-    private static string StatusOf(BillHeard bill, int waitingBefore) => waitingBefore switch
+    private static bool HasEnded(HearingView view)
+    {
+        var hasBegun = view.Bills.Any(bill => bill.Last is not null || bill.IsOfficial);
+        var isEveryBillDone = view.Bills.All(bill => bill.Standing != HearingStatus.Set || bill.IsFinished());
+        return hasBegun && isEveryBillDone;
+    }
+
+    private static ImmutableArray<BillInFile> ListBills(
+        HearingView view, HearingBackground background, BillHeard? upNow, List<BillHeard> waiting)
+    {
+        var waitingAhead = waiting.Index().ToDictionary(entry => entry.Item.Bill, entry => entry.Index);
+        var isFloor = background.Row is { Hearing.IsFloor: true };
+        var bills = ImmutableArray.CreateBuilder<BillInFile>();
+        foreach (var bill in view.Bills)
+        {
+            if (isFloor && bill.Standing == HearingStatus.Gone)
+                continue;
+
+            var status = bill == upNow ? "Up now" : StatusOf(bill, waitingAhead);
+            var subject = background.Subjects.GetValueOrDefault(bill.Bill, "");
+            var position = background.Positions.GetValueOrDefault(bill.Bill);
+            bills.Add(new BillInFile(bill, bills.Count + 1, subject, status, position));
+        }
+
+        return bills.ToImmutable();
+    }
+
+    /// <param name="waitingAhead">For each bill that waits, how many wait ahead of it.</param>
+    private static string StatusOf(BillHeard bill, Dictionary<BillId, int> waitingAhead)
+    {
+        if (waitingAhead.TryGetValue(bill.Bill, out var ahead))
+            return DistanceInWords(ahead);
+
+        var isOffTheAgenda = bill is { Standing: not HearingStatus.Set, Outcome: null };
+        return isOffTheAgenda ? HearingWords.Of(bill.Standing, bill.MovedTo) : HearingWords.LastOf(bill);
+    }
+
+    private static string DistanceInWords(int ahead) => ahead switch
     {
         0 => "Next",
-        > 0 and < MaxCounted => $"{waitingBefore + 1} bills away",
-        >= MaxCounted => $"More than {MaxCounted} bills away",
-        _ when bill is { Standing: not HearingStatus.Set, Outcome: null } => HearingWords.Of(bill.Standing, bill.MovedTo),
-        _ => HearingWords.LastOf(bill),
+        < MaxCounted => $"{ahead + 1} bills away",
+        _ => $"More than {MaxCounted} bills away",
     };
 }

@@ -165,6 +165,7 @@ public sealed partial class DiscussionTests
         await Deliver(page, pick, "poll-1", "first");
         await Deliver(page, pick with { Choice = 1 }, "poll-1");
         await Deliver(page, pick with { IsPicked = false }, "poll-1");
+        await DisposeComponentsAsync();
         page = await Show(member, "#poll-1");
 
         Assert.Equal("", await Deliver(page, pick, "poll-1", "first"));

@@ -1,0 +1,159 @@
+using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Live;
+using CalCities.Collab.Live.Presses;
+using CalCities.Collab.Live.Subscriptions;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>The page from which someone in the room reports a hearing, and staff confirm or take back the reports.</summary>
+public sealed partial class HearingReportPage : LiveComponent
+{
+    /// <summary>Each position that is shown watches a stream, and a day of the suspense file has hundreds of bills.</summary>
+    private const int MaxPositions = 60;
+
+    private readonly Sending sending = new();
+    private readonly HashSet<BillId> unfolded = [];
+    private readonly Dictionary<BillId, ElementReference> summaries = [];
+    private Watch<HearingView>? watch;
+    private Watch<LegislatureView>? legislature;
+    private IndexWatch<HearingList>? hearingsThatDay;
+    private IndexWatch<LetterRules>? rules;
+    private ImmutableArray<HearingNote> notes = [];
+    private HearingDesk? desk;
+    private bool mustFocusDesk;
+
+    /// <summary>The bill that the desk reports on.</summary>
+    private BillId? chosen;
+
+    /// <summary>The bill that gets the focus after the next rendering, because the button that was pressed in it is gone.</summary>
+    private BillId? billToFocus;
+
+    /// <summary>The report that was confirmed or taken back last. The answer is shown below it.</summary>
+    private int? lastChangedEntry;
+
+    [Parameter, EditorRequired] public required string Id { get; set; }
+
+    [Inject] private HearingQueries Hearings { get; set; } = null!;
+    [Inject] private IGrainFactory Grains { get; set; } = null!;
+
+    private HearingId Hearing => new(Id);
+    private HearingView View => watch?.View ?? HearingView.Nothing;
+    private BillHeard? UpNow => SharedHearing.Of(View).UpNow;
+    private BillHeard? NextInSession => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
+    private bool ShowsPositions => View.Bills.Length <= MaxPositions;
+    private LetterRules Rules => rules?.Result ?? LetterRules.Initial;
+    private DateTimeOffset Now => Clock.GetUtcNow();
+    private DateOnly Today => California.Day(Now);
+    private bool MayManage => watch?.Viewer is { } viewer && HearingRights.MayManage(viewer.Profile);
+
+    /// <summary>True once the hearing and the committees' rules are read. Before that, the page states nothing about them.</summary>
+    private bool IsKnown
+    {
+        get
+        {
+            var isHearingRead = watch is { View: not null } or { State: LiveState.Live };
+            return isHearingRead && rules?.Result is not null;
+        }
+    }
+
+    /// <summary>A member reports on the hearing's day, and the next, since it may end after midnight. Staff can do so later too.</summary>
+    private bool MayReport
+    {
+        get
+        {
+            if (watch?.Viewer is not { } viewer || !HearingRights.MayReport(viewer.Profile))
+                return false;
+
+            var hasBegun = Hearing.Day <= Today;
+            var isRecent = Hearing.Day.AddDays(1) >= Today;
+            return hasBegun && (isRecent || MayManage);
+        }
+    }
+
+    /// <summary>The committee's name from the list of hearings, or else the best that the hearing itself has.</summary>
+    private string Name
+    {
+        get
+        {
+            var list = hearingsThatDay?.Result;
+            if (list?.Rows.FirstOrDefault(row => row.Hearing == Hearing) is { } listed)
+                return listed.Committee;
+            if (Hearing.IsFloor)
+                return $"{Hearing.House} floor";
+            if (View.Committee.Length > 0)
+                return $"{Hearing.House} {View.Committee}";
+            return list is null ? $"{Hearing.House} hearing" : $"{Hearing.House} {Hearing.Committee}";
+        }
+    }
+
+    /// <summary>Null unless staff have confirmed the committee's members for this session.</summary>
+    private HearingMembers? Members => legislature?.View is { } known ? HearingMembers.Of(Hearing, View, known.Lookup()) : null;
+
+    private CommitteeRoster? Roster => legislature?.View is { } known ? HearingMembers.RosterOf(Hearing, View, known.Lookup()) : null;
+
+    protected override async Task Follow()
+    {
+        if (!Hearing.IsReal)
+            return;
+
+        var day = Hearing.Day;
+        legislature = await Watch(LegislatureId.California);
+        watch = await Watch(Hearing);
+        rules = await WatchIndex(HearingQueries.TopicOfLetterRules, "all", Hearings.LetterRules, static (_, all) => all);
+        hearingsThatDay = await WatchIndex(
+            HearingQueries.TopicOfAll, $"{day:o} {day:o}", cancel => Hearings.Between(day, day, cancel), static (_, all) => all);
+        await ReadNotes();
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (billToFocus is { } bill)
+        {
+            billToFocus = null;
+            await summaries[bill].FocusAsync();
+        }
+
+        if (mustFocusDesk && desk is not null)
+        {
+            mustFocusDesk = false;
+            await desk.Focus();
+        }
+    }
+
+    private async Task ReadNotes() => notes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
+
+    private bool MayStrike(HearingEntry entry) => watch?.Viewer is { } viewer && HearingRights.MayStrike(viewer, entry);
+
+    /// <summary>A bill's reports unfold when it comes up, and then stay so, since someone may be writing a note in them.</summary>
+    private bool IsUnfolded(BillHeard heard, BillHeard? upNow)
+    {
+        if (heard == upNow)
+            unfolded.Add(heard.Bill);
+        return unfolded.Contains(heard.Bill);
+    }
+
+    private void Choose(BillId bill)
+    {
+        sending.Forget();
+        chosen = bill;
+        mustFocusDesk = true;
+    }
+
+    private Task<Outcome> Report(CommandId id, HearingCommand command) => Execute(Hearing, id, command);
+
+    private Task Confirm(BillId bill, HearingEntry entry) =>
+        ChangeEntry(bill, entry, new HearingCommand.Confirm(entry.Entry), "Confirmed.");
+
+    private Task TakeBack(BillId bill, HearingEntry entry) =>
+        ChangeEntry(bill, entry, new HearingCommand.Strike(entry.Entry), "Taken back.");
+
+    private async Task ChangeEntry(BillId bill, HearingEntry entry, HearingCommand command, string done)
+    {
+        lastChangedEntry = entry.Entry;
+        var isRecorded = await sending.Send(command, Report, done);
+        if (isRecorded)
+            billToFocus = bill;
+    }
+}
