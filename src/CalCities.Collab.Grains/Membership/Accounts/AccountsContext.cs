@@ -65,7 +65,7 @@ internal sealed class AccountsContext(DbContextOptions<AccountsContext> options,
         builder.Entity<IdentityUserPasskey<string>>(passkey =>
         {
             // As text, not as a type of either database: an archive holds the same from both.
-            builder.Model.RemoveEntityType(builder.Model.GetEntityTypes().Single(type => type.IsMappedToJson()));
+            passkey.Metadata.RemoveComplexProperty(nameof(IdentityUserPasskey<>.Data));
             passkey.Property(p => p.Data).IsRequired().HasConversion(
                 data => JsonSerializer.Serialize(data, JsonSerializerOptions.Default), text => JsonSerializer.Deserialize<IdentityPasskeyData>(text, JsonSerializerOptions.Default)!,
                 new ValueComparer<IdentityPasskeyData>(

@@ -63,12 +63,55 @@ public sealed class AccountsContextTests
             Assert.Equal("m1", (await manager.FindByLoginAsync("issuer", "42"))?.Id);
             Assert.Equal("m1", (await manager.FindByPasskeyIdAsync([1, 2, 255]))?.Id);
             var account = (await manager.FindByIdAsync("m1"))!;
-            var found = Assert.Single(await manager.GetPasskeysAsync(account));
-            Assert.Equivalent(passkey, found, strict: true);
+            // Identity leaves the attestation and the client's data out of a list, so only a single passkey is whole.
+            var listed = Assert.Single(await manager.GetPasskeysAsync(account));
+            Assert.Equal(passkey.CredentialId, listed.CredentialId);
+            Assert.Equal(passkey.Name, listed.Name);
+            Assert.Equal(passkey.CreatedAt, listed.CreatedAt);
+            Assert.Equivalent(passkey, await manager.GetPasskeyAsync(account, passkey.CredentialId), strict: true);
             Assert.True((await manager.RemovePasskeyAsync(account, passkey.CredentialId)).Succeeded);
             Assert.Null(await manager.FindByPasskeyIdAsync([1, 2, 255]));
             Assert.True((await manager.DeleteAsync(account)).Succeeded);
             Assert.Null(await manager.FindByLoginAsync("issuer", "42"));
+        });
+    }
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task A_passkey_that_an_earlier_release_stored_opens_whole_and_stays_whole_when_it_is_used(string kind)
+    {
+        const string Stored = """
+            {"PublicKey":"BAU=","Name":"Phone","CreatedAt":"1970-01-01T00:00:00+00:00","SignCount":7,"Transports":["internal"],
+            "IsUserVerified":true,"IsBackupEligible":true,"IsBackedUp":false,"AttestationObject":"Bg==","ClientDataJson":"Bw=="}
+            """;
+        byte[] id = [1, 2, 255];
+        var expected = new UserPasskeyInfo(id, [4, 5], DateTimeOffset.UnixEpoch, 7, ["internal"], true, true, false, [6], [7])
+        {
+            Name = "Phone",
+        };
+        await using var database = await KeptDatabase.New(kind);
+        await using var hub = await TestHub.Start(database.ConnectionString);
+        await In(hub, manager => manager.CreateAsync(new Account { Id = "m1" }));
+        await hub.Services.GetRequiredService<IHubDatabase>().Write((writer, transaction) => writer.ExecuteAsync(
+            "insert into account_passkeys values (@id, 'm1', @data)", new { id, data = Stored }, transaction));
+
+        await In(hub, async manager =>
+        {
+            var account = (await manager.FindByPasskeyIdAsync(id))!;
+            var passkey = (await manager.GetPasskeyAsync(account, id))!;
+            Assert.Equivalent(expected, passkey, strict: true);
+
+            // A sign-in saves the passkey with its new count.
+            passkey.SignCount = 8;
+            Assert.True((await manager.AddOrUpdatePasskeyAsync(account, passkey)).Succeeded);
+        });
+
+        expected.SignCount = 8;
+        await In(hub, async manager =>
+        {
+            var account = (await manager.FindByIdAsync("m1"))!;
+            Assert.Equivalent(expected, await manager.GetPasskeyAsync(account, id), strict: true);
         });
     }
 
