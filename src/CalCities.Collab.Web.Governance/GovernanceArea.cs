@@ -18,7 +18,7 @@ public static class GovernanceArea
         builder.Services.AddSingleton<LedgerHead>(services => () => services.GetRequiredService<Notary>().Head?.Checkpoint);
         builder.Services.AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Declared)));
         builder.Services.AddSingleton(new BackupOccasion("election", typeof(ElectionEvent.Finished)));
-        builder.Services.AddSingleton<HoldingsReader>().AddSingleton<LeavingOffice>();
+        builder.Services.AddSingleton<HoldingsReader>().AddSingleton<LeavingOffice>().AddSingleton<AccountMerger>();
     }
 
     public static void MapGovernance(this WebApplication app)

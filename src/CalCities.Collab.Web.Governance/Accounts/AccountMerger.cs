@@ -1,0 +1,216 @@
+using CalCities.Collab.Elections;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Security;
+using CalCities.Collab.Sessions;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>
+/// Merges one person's two accounts. The old account is closed after all has moved, and each move can be repeated,
+/// so a second request finishes a merge that was cut off.
+/// </summary>
+internal sealed class AccountMerger(
+    ICommandDispatcher dispatcher, IGrainFactory grains, LiveTopics topics, GroupQueries groups, MeetingQueries meetings,
+    ElectionQueries elections, IAccountBook book, IAudit audit)
+{
+    private static readonly Actor.Program Merging = new("merge-accounts");
+
+    public async Task<MergePlan> Plan(AccountRow source, AccountRow target, Viewer? by)
+    {
+        var seatedIn = await GroupsOf(source.Member, by);
+        var obstacle = await ValidateTiming(seatedIn);
+        var plan = new MergePlan(source, target, seatedIn, obstacle);
+
+        var closing = await topics.Read(source.Member, by);
+        var staying = await topics.Read(target.Member, by);
+        var old = closing.View?.Profile ?? closing.View?.Kept;
+        var kept = staying.View?.Profile;
+        if (old is null || kept is null)
+            return plan;
+
+        var hasMoved = old.Home != kept.Home || !LocalSeat.IsSameOffice(old.Office, kept.Office);
+        var council = await PlanCouncilSeat(old, kept);
+        return plan with { HasMoved = hasMoved, Council = council };
+    }
+
+    /// <summary>Returns null once the accounts are merged and lists show it, or else the first refusal.</summary>
+    public async Task<Refusal?> Merge(MergePlan plan, MergeRequest request, CancellationToken cancel)
+    {
+        var kept = await Presence.ProfileOf(grains, plan.Target.Member);
+        var refusal = await Validate(plan, request, kept);
+        if (refusal is not null)
+            return refusal;
+
+        var seatsRefusal = await MoveSeats(plan, request, cancel);
+        if (seatsRefusal is not null)
+            return seatsRefusal;
+
+        var followsRefusal = await MoveFollows(plan, request, kept!);
+        if (followsRefusal is not null)
+            return followsRefusal;
+
+        var councilRefusal = await MoveCouncilSeat(plan, request, cancel);
+        if (councilRefusal is not null)
+            return councilRefusal;
+
+        var closingRefusal = await Send(plan.Source.Member, new MemberCommand.MergeInto(plan.Target.Member), request, cancel);
+        if (closingRefusal is not null)
+            return closingRefusal;
+
+        await FinishMerge(plan, request.By);
+        return null;
+    }
+
+    private async Task<ImmutableArray<GroupView>> GroupsOf(MemberId member, Viewer? by)
+    {
+        var rows = await groups.All();
+        var readings = await Task.WhenAll(rows.Select(async row => await topics.Read(row.Group, by)));
+        var views = readings.Select(reading => reading.View).OfType<GroupView>();
+        return [.. views.Where(group => HasSeat(group, member))];
+    }
+
+    private static bool HasSeat(GroupView group, MemberId member) =>
+        group.Seats.ContainsKey(member.Value) || group.Next?.Seats.ContainsKey(member.Value) == true;
+
+    /// <summary>The council seat follows the same rule as when a person moves from one office and city to another.</summary>
+    private async Task<CouncilSeat?> PlanCouncilSeat(Profile old, Profile kept)
+    {
+        if (old.Body is not { } body || body == kept.Body)
+            return null;
+
+        var city = await grains.FactOf(body.City);
+        var name = LocalSeat.InWords(body.Name, city?.Name ?? old.City);
+        if (kept.Body is not null)
+            return new CouncilSeat(body, name, LocalSeatOutcome.Ends);
+
+        var outcome = LocalSeat.After(body, (old.Office, old.Home), (kept.Office, kept.Home));
+        return new CouncilSeat(body, name, outcome);
+    }
+
+    private async Task<Refusal?> Validate(MergePlan plan, MergeRequest request, Profile? kept)
+    {
+        var actor = new Actor.Person(request.By.Member, request.By.Profile);
+        var refusal = MemberDecider.ValidateMerge(actor, plan.Source.Member, plan.Source.Duty, plan.Target.Member, kept);
+        if (refusal is not null)
+            return refusal;
+
+        var timingRefusal = await ValidateTiming(plan.Groups);
+        if (timingRefusal is not null)
+            return timingRefusal;
+
+        if (plan.Council is { } seat && DecideCouncilSeat(seat, request) == LocalSeatOutcome.Unclear)
+            return seat.Undecided;
+
+        return null;
+    }
+
+    /// <summary>An open roll or ballot names the old account. Closing it then could lose the person's vote, or give them two.</summary>
+    private async Task<Refusal?> ValidateTiming(ImmutableArray<GroupView> seatedIn)
+    {
+        var ids = seatedIn.Select(group => group.Group).ToHashSet();
+
+        var current = await meetings.Current();
+        var meeting = current.Rows.FirstOrDefault(row => row.IsLive && ids.Contains(row.Group));
+        if (meeting is not null)
+            return WithTitle(GroupRefusals.MeetingUnderWay, meeting.Title);
+
+        var unfinished = await elections.Unfinished();
+        var vote = unfinished.Rows.FirstOrDefault(row => row.Stage == ElectionStage.Voting && ids.Contains(row.Group));
+        if (vote is not null)
+            return WithTitle(AccountRefusals.VoteUnderWay, vote.Title);
+
+        return null;
+    }
+
+    private static Refusal WithTitle(Refusal refusal, string title) =>
+        refusal with { Sentence = $"{refusal.Sentence} It is “{title}”." };
+
+    private static LocalSeatOutcome DecideCouncilSeat(CouncilSeat seat, MergeRequest request) =>
+        seat.Outcome == LocalSeatOutcome.Unclear ? request.CouncilChoice : seat.Outcome;
+
+    private async Task<Refusal?> MoveSeats(MergePlan plan, MergeRequest request, CancellationToken cancel)
+    {
+        var command = new GroupCommand.MoveSeat(plan.Source.Member, plan.Target.Member);
+        foreach (var group in plan.Groups)
+        {
+            var refusal = await Send(group.Group, command, request, cancel);
+            if (refusal is not null)
+                return refusal;
+        }
+
+        return null;
+    }
+
+    /// <summary>Follows are private, so they are read as their owner and are shown to nobody.</summary>
+    private async Task<Refusal?> MoveFollows(MergePlan plan, MergeRequest request, Profile kept)
+    {
+        var owner = new Viewer(plan.Source.Member, kept);
+        var following = await topics.Read(FollowingId.Of(owner.Member), owner);
+        if (following.View?.Followed is not { } followed)
+            return null;
+
+        var subjects = followed.Subjects.Select(subject => new SubjectId(subject));
+        var mail = followed.Subscriptions.ByGroup;
+        var choices =
+            from slug in followed.Muted.Union(mail.Keys)
+            let isMuted = followed.Muted.Contains(slug)
+            select new GroupChoice(new GroupId(slug), isMuted, mail.ContainsKey(slug) ? mail[slug] : null);
+        FollowingCommand command = new FollowingCommand.TakeOver([.. subjects], [.. choices]);
+
+        var outcome = await dispatcher.Execute(Merging, FollowingId.Of(plan.Target.Member), request.IdOf(command), command);
+        return await WaitForLists(outcome);
+    }
+
+    /// <summary>The open-meeting guard must go on counting someone who still has the seat, and nobody else.</summary>
+    private async Task<Refusal?> MoveCouncilSeat(MergePlan plan, MergeRequest request, CancellationToken cancel)
+    {
+        if (plan.Council is not { } seat || DecideCouncilSeat(seat, request) != LocalSeatOutcome.Stays)
+            return null;
+
+        return await Send(plan.Target.Member, new MemberCommand.Sit(seat.Body), request, cancel);
+    }
+
+    /// <summary>Sessions, addresses and the audit are not events, so they change here.</summary>
+    private async Task FinishMerge(MergePlan plan, Viewer by)
+    {
+        var from = plan.Source.Member;
+        var into = plan.Target.Member;
+        await grains.GetGrain<IAccessGrain>(from.Value).EndOthers(null);
+
+        if (plan.Target.Email is null && plan.Source.Email is { } email)
+            await book.Save([(into, email)]);
+
+        var seats = plan.Groups.Select(group => DescribeSeat(group, from)).DefaultIfEmpty("none");
+        var detail = $"{from} into {into}. Its seats: {string.Join(", ", seats)}.";
+        await audit.Note(by.Member.Value, AuditActions.AccountsMerged, detail);
+    }
+
+    private static string DescribeSeat(GroupView group, MemberId member)
+    {
+        var role = group.Seats.GetValueOrDefault(member.Value) is { } seat ? GroupWords.Of(seat.Role) : "next term";
+        return $"{group.Group} ({role})";
+    }
+
+    private async Task<Refusal?> Send<TCommand, TEvent>(
+        IAggregateId<TCommand, TEvent> to, TCommand command, MergeRequest request, CancellationToken cancel)
+        where TCommand : class, ICommand
+    {
+        var outcome = await dispatcher.Execute(request.Caller, to, request.IdOf(command), command, cancel);
+        return await WaitForLists(outcome);
+    }
+
+    /// <summary>Returns null once lists show a recorded command, or else why it wasn't recorded.</summary>
+    private async Task<Refusal?> WaitForLists(Outcome outcome)
+    {
+        if (outcome is Outcome.Refused refused)
+            return refused.Refusal;
+        if (outcome is not Outcome.Recorded recorded)
+            return WebRefusals.NotReached;
+
+        await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(recorded.Position);
+        return null;
+    }
+}
