@@ -151,13 +151,28 @@ export class Steady {
         this.anchor = this.findAnchor();
         const readsAbove = this.scroller.scrollTop === 0 && this.anchor === this.section;
         const shift = this.anchor && !readsAbove ? this.shiftOf(this.anchor) + this.scrolled : 0;
-        if (Math.abs(shift) >= 1) this.scroller.scrollBy({ top: shift, behavior: 'instant' });
+        if (Math.abs(shift) >= 1) this.scrollWithAnchor(shift);
         if (holds && Math.abs(this.scrolled) < 1) {
             for (const control of this.visibleControls()) this.putBack(control);
         }
         this.restingY = this.scroller.scrollTop;
         this.changes.takeRecords();
         this.lookSoon();
+    }
+
+    /**
+     * Scrolls as far as the anchor has moved. The spare room at the end absorbs growth above the anchor, so the page must first get
+     * longer, or it couldn't scroll that far.
+     * @param {number} shift
+     */
+    scrollWithAnchor(shift) {
+        if (shift > 0) {
+            // The extra pixel makes up for rounding. The next frame gives back what wasn't needed.
+            const needed = Math.ceil(shift) + 1;
+            if (this.scrollsItself) this.keepScrollPosition(needed);
+            else this.makeRoom(needed);
+        }
+        this.scroller.scrollBy({ top: shift, behavior: 'instant' });
     }
 
     /** A row is replaced when a card or a form comes into it. Its new parts stand for the old ones. */
@@ -283,7 +298,7 @@ export class Steady {
      * @param {number} more
      */
     makeRoom(more) {
-        if (this.scrollsItself) this.keepScrollPosition();
+        if (this.scrollsItself) this.keepScrollPosition(0);
         if (!this.section.matches('.debate')) return;
         const spare = Math.max(0, document.documentElement.scrollHeight - innerHeight - this.scroller.scrollTop);
         const height = Math.floor(boxOf(this.column).height - spare + more);
@@ -291,12 +306,15 @@ export class Steady {
         if (this.column.style.minHeight !== wanted) this.column.style.minHeight = wanted;
     }
 
-    /** A meeting's posts scroll in a box. At its end, a post that got shorter would pull all earlier ones down. */
-    keepScrollPosition() {
+    /**
+     * A meeting's posts scroll in a box. At its end, a post that got shorter would pull all earlier ones down.
+     * @param {number} more How many pixels farther the box must be able to scroll.
+     */
+    keepScrollPosition(more) {
         const room = /** @type {HTMLElement} */ (this.column.querySelector('.room'));
         const { scrollHeight, clientHeight, scrollTop } = this.column;
         const spare = Math.max(0, scrollHeight - clientHeight - Math.floor(scrollTop));
-        const wanted = scrollTop > 0 ? `${Math.max(0, Math.round(boxOf(room).height) - spare)}px` : '';
+        const wanted = scrollTop > 0 ? `${Math.max(0, Math.round(boxOf(room).height) - spare + more)}px` : '';
         if (room.style.minHeight !== wanted) room.style.minHeight = wanted;
     }
 

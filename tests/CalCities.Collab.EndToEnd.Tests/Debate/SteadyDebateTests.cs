@@ -98,6 +98,57 @@ public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
         await reader.Leave();
     }
 
+    [Fact]
+    public async Task An_earlier_post_that_gets_longer_moves_nothing_at_the_end_of_a_discussion()
+    {
+        await using var debate = await FastDebate.Start(hub.Address, posts: 2);
+        await using var reader = await chromium.VisitThread(hub.Address, Reader, debate.Thread, new(1400, 900));
+
+        await AssertEndStaysWhenFirstPostGrows(reader, debate, scroller: "html");
+    }
+
+    [Fact]
+    public async Task An_earlier_post_that_gets_longer_moves_nothing_at_the_end_of_a_meetings_discussion()
+    {
+        await using var committee = await SmallCommittee.Found(hub.Address);
+        await using var reader = await chromium.Visit(hub.Address, new(1400, 900));
+        await using var debate = await DebateInMeeting(committee, reader);
+
+        await AssertEndStaysWhenFirstPostGrows(reader, debate, scroller: ".thread-posts");
+    }
+
+    private static async Task AssertEndStaysWhenFirstPostGrows(Visitor reader, FastDebate debate, string scroller)
+    {
+        var page = reader.Page;
+        while (debate.Posts < 9)
+            await debate.Post(sentences: 2);
+        await page.Locator("#post-p9").WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await ScrollBy(1_000_000);
+
+        // The last post gets shorter, which leaves empty room below it once the reader scrolls.
+        await page.Locator(await debate.Edit(9, sentences: 0)).WaitForAsync();
+        await Settle(page);
+        await ScrollBy(-1);
+        await Expect(page.Locator("#post-p1")).Not.ToBeInViewportAsync();
+        var before = await Tops();
+
+        await page.Locator(await debate.Edit(1, sentences: 6)).WaitForAsync();
+
+        await Settle(page);
+        var after = await Tops();
+        Assert.Equal(before, after, (one, other) => Math.Abs(one - other) < 1);
+        await reader.Leave();
+
+        async Task ScrollBy(int distance)
+        {
+            await page.Locator(scroller).EvaluateAsync("(box, top) => box.scrollBy({ top, behavior: 'instant' })", distance);
+            await Settle(page);
+        }
+
+        Task<double[]> Tops() => page.Locator("#post-p9 [data-local=reply], .about > *")
+            .EvaluateAllAsync<double[]>("parts => parts.map(part => part.getBoundingClientRect().top)");
+    }
+
     /// <summary>The reader is in the meeting, with its discussion in sight. It has her post and two others.</summary>
     private async Task<FastDebate> DebateInMeeting(SmallCommittee committee, Visitor reader)
     {
