@@ -42,7 +42,7 @@ internal static class Appends
 
     private static async Task OnStore(Table table, string name, string? connectionString)
     {
-        await using var hub = await TestHub.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+        await using var hub = await GrainHost.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
         var members = new List<MemberId>();
         for (var i = 1; i <= 8; i++)
             members.Add(await hub.Join(FormattableString.Invariant($"member-{i}"), "Mayor", "Davis"));
@@ -50,7 +50,7 @@ internal static class Appends
         await Shape(table, hub, members, name, "100 streams", streams: 100);
     }
 
-    private static async Task Shape(Table table, TestHub hub, List<MemberId> members, string store, string load, int streams)
+    private static async Task Shape(Table table, GrainHost hub, List<MemberId> members, string store, string load, int streams)
     {
         var dispatcher = hub.Dispatcher;
         var log = hub.Services.GetRequiredService<IEventStore>();

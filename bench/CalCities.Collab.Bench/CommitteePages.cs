@@ -53,7 +53,7 @@ internal static class CommitteePages
         });
 
     /// <summary>Puts a committee in session on a bill that it has discussed, and signs its members in.</summary>
-    public static async Task<List<CookieContainer>> Convene(TestHub hub)
+    public static async Task<List<CookieContainer>> Convene(GrainHost hub)
     {
         await hub.Found(Committee.Value, "Committee");
         List<MemberId> members = [];

@@ -13,13 +13,13 @@ internal sealed record Electorate(OpenVote Room, IReadOnlyList<CookieContainer> 
 {
     private static readonly ParallelOptions SomeAtOnce = new() { MaxDegreeOfParallelism = 32 };
 
-    public static Task<TestHub> Hub(string connectionString) =>
-        TestHub.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+    public static Task<GrainHost> Hub(string connectionString) =>
+        GrainHost.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     public static Task<MeasuredHost> Host(string connectionString) =>
         MeasuredHost.Start($"--ConnectionStrings:Hub={connectionString}");
 
-    public static async Task<Electorate> Assemble(TestHub hub, int electors, int guests)
+    public static async Task<Electorate> Assemble(GrainHost hub, int electors, int guests)
     {
         var room = await OpenVote.InSession(hub, electors);
         await room.Put();

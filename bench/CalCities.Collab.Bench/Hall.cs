@@ -120,7 +120,7 @@ internal sealed class Hall : IAsyncDisposable
 
     private static async Task<CookieContainer[]> Assemble(string database, int count, int[] threads)
     {
-        await using var hub = await TestHub.Start(database);
+        await using var hub = await GrainHost.Start(database);
         var (group, program) = (await hub.Found("eq", "Environmental Quality"), new Actor.Program("bench"));
         MemberId[] members = [.. Enumerable.Range(0, count).Select(i => new MemberId(FormattableString.Invariant($"member-{i:0000}")))];
         var cookies = new CookieContainer[count];

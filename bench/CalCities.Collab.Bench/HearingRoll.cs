@@ -14,7 +14,7 @@ internal sealed record HearingRoll(HearingId Hearing, CookieContainer Reporter)
 {
     private static readonly BillId[] Bills = [.. Enumerable.Range(1, 25).Select(number => new BillId(Invariant($"202520260AB{number}")))];
 
-    public static async Task<HearingRoll> Prepare(TestHub hub)
+    public static async Task<HearingRoll> Prepare(GrainHost hub)
     {
         var (program, today) = (new Actor.Program("bench"), California.Day(TimeProvider.System.GetUtcNow()));
         var hearing = HearingId.Of(SomeCommittee.Code, today);

@@ -23,7 +23,7 @@ internal static class Hosts
         await Row(table, "another host", other, room, firstRound: WarmRounds + Rounds);
     }
 
-    private static async Task Row(Table table, string name, TestHub hub, OpenVote room, int firstRound)
+    private static async Task Row(Table table, string name, GrainHost hub, OpenVote room, int firstRound)
     {
         List<Appends.Pace> paces = [];
         for (var round = firstRound; round < firstRound + WarmRounds + Rounds; round++)
@@ -34,7 +34,7 @@ internal static class Hosts
             paces.Select(pace => pace.ProcessorMicroseconds).Median().Whole(), ((double)events).Whole(), milliseconds.Whole());
     }
 
-    private static async Task<Appends.Pace> Vote(TestHub hub, OpenVote room, int round)
+    private static async Task<Appends.Pace> Vote(GrainHost hub, OpenVote room, int round)
     {
         var id = new CommandId(string.Create(CultureInfo.InvariantCulture, $"ballot-{round}"));
         var (since, spent) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
@@ -48,7 +48,7 @@ internal static class Hosts
     }
 
     /// <summary>As after a restart or a failover.</summary>
-    private static async Task<(long Events, double Milliseconds)> Load(TestHub hub, MeetingId meeting)
+    private static async Task<(long Events, double Milliseconds)> Load(GrainHost hub, MeetingId meeting)
     {
         var grain = hub.Grains.GrainOf(meeting.Stream);
         await grain.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();

@@ -41,7 +41,7 @@ internal static class RankedBallots
     }
 
     /// <summary>Makes a member city for each delegate of an <see cref="Electorate"/>.</summary>
-    public static async Task<List<CityId>> AdmitCities(TestHub hub)
+    public static async Task<List<CityId>> AdmitCities(GrainHost hub)
     {
         var (program, division) = (new Actor.Program("bench"), await hub.Found("valley", "Valley", GroupKind.Division));
         var cities = Enumerable.Range(1, RollCall.Delegates).Select(CityOf).ToList();

@@ -32,7 +32,7 @@ internal sealed class SearchCorpus
     private int bills, posts;
 
     /// <summary>Bills through the dispatcher, with their texts in the file store, as an import leaves them.</summary>
-    public async Task Record(TestHub hub, int count)
+    public async Task Record(GrainHost hub, int count)
     {
         var files = hub.Services.GetRequiredService<FileStore>();
         foreach (var some in Enumerable.Range(0, count).Select(_ => NextBill()).Chunk(200))
@@ -48,7 +48,7 @@ internal sealed class SearchCorpus
     }
 
     /// <summary>Straight into the index, by its own writer: the log and the other lists would take an hour at this size.</summary>
-    public async Task Add(TestHub hub, int moreBills, int morePosts)
+    public async Task Add(GrainHost hub, int moreBills, int morePosts)
     {
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         var steps = Enumerable.Repeat<Action<SearchWriter, IndexBatch>>(AddBill, moreBills).Concat(Enumerable.Repeat(AddPost, morePosts));

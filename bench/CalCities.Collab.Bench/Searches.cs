@@ -32,13 +32,13 @@ internal static class Searches
         try
         {
             var corpus = new SearchCorpus();
-            await using (var first = await TestHub.Start(database, builder => builder.Services.Remove(
+            await using (var first = await GrainHost.Start(database, builder => builder.Services.Remove(
                 builder.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(SearchIndex)))))
             {
                 await corpus.Record(first, Bills);
             }
 
-            await using var hub = await TestHub.Start(database);
+            await using var hub = await GrainHost.Start(database);
             await WhileIndexing(hub, store);
             var table = new Table(
                 "Store", "Bills", "Posts", "Search p50, ms", "p95", "most", "Bare query p50", "p95", "Suggestions p95", "Slowest");
@@ -56,7 +56,7 @@ internal static class Searches
     }
 
     /// <summary>One command every 20 ms, first while the index takes in the session, then as many with the index at rest.</summary>
-    private static async Task WhileIndexing(TestHub hub, string store)
+    private static async Task WhileIndexing(GrainHost hub, string store)
     {
         var (feed, head) = (hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key), await hub.Services.GetRequiredService<IEventStore>().Head());
         var (since, busy, idle) = (Stopwatch.GetTimestamp(), new List<double>(), new List<double>());
@@ -78,7 +78,7 @@ internal static class Searches
         }
     }
 
-    private static async Task Row(Table table, TestHub hub, string store, int times)
+    private static async Task Row(Table table, GrainHost hub, string store, int times)
     {
         var (queries, database) = (hub.Services.GetRequiredService<SearchQueries>(), hub.Services.GetRequiredService<IHubDatabase>());
         var reader = new Profile("Mayor", "Davis", Duty.None, [new(new GroupId("group-1"), Role.Member)]);

@@ -56,7 +56,7 @@ internal static class VotePages
 
     private static async Task<System.Net.CookieContainer> Fill(string database)
     {
-        await using var hub = await TestHub.Start(database);
+        await using var hub = await GrainHost.Start(database);
         var staff = await hub.Join("staff", "Staff", null, Duty.Staff);
         var board = await hub.Found(GroupId.Board.Value, "Board of Directors", GroupKind.Board);
         var seats = Enumerable.Range(1, 80).Select(number => Invariant($"AD{number}"))

@@ -31,9 +31,9 @@ internal sealed class InvitedCommittee
     public static string AddressOf(MemberId member) => $"{member}@city.example";
 
     /// <summary>Writes it into the database before the host starts. The chair and two council members are signed in.</summary>
-    public async Task Gather(HubDatabase database, Uri host, Func<TestHub, Task>? more = null)
+    public async Task Gather(HubDatabase database, Uri host, Func<GrainHost, Task>? more = null)
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, builder =>
+        await using var hub = await GrainHost.Start(database.ConnectionString, builder =>
         {
             builder.AddInboxMailer<NoOutbox>();
             builder.Services.AddSingleton(Clock);

@@ -19,7 +19,7 @@ internal sealed class SteadyWriters : IDisposable
         for (var number = 1; number <= Members; number++)
         {
             var session = await HubSession.SignIn(host, $"eq-member-{number:00}");
-            var (thread, acknowledged) = (await DemonstrationHub.OpenThread(host, "Through a fault"), new ConcurrentQueue<string>());
+            var (thread, acknowledged) = (await SmallDemo.OpenThread(host, "Through a fault"), new ConcurrentQueue<string>());
             all.writers.Add((session, thread, acknowledged, all.Write(session, thread, acknowledged)));
         }
 

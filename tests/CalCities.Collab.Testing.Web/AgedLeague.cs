@@ -31,11 +31,11 @@ public sealed class AgedLeague
     private static readonly string[] Ends = ["Chaptered", "Vetoed", "Died"];
     private static readonly ParallelOptions AtOnce = new() { MaxDegreeOfParallelism = 32 };
 
-    private readonly TestHub hub;
+    private readonly GrainHost hub;
     private readonly DemoClock clock;
     private readonly YearOfWork size;
 
-    private AgedLeague(TestHub hub, DemoClock clock, YearOfWork size) => (this.hub, this.clock, this.size) = (hub, clock, size);
+    private AgedLeague(GrainHost hub, DemoClock clock, YearOfWork size) => (this.hub, this.clock, this.size) = (hub, clock, size);
 
     /// <summary>The main pages, each with who asks for it; null is the public.</summary>
     public static ImmutableArray<(MemberId? Who, string Address)> Pages { get; } =
@@ -55,7 +55,7 @@ public sealed class AgedLeague
     public static async Task Fill(string database, int years, YearOfWork size)
     {
         var clock = new DemoClock(TestClock.Shared);
-        await using var hub = await TestHub.Start(database, builder => clock.AddTo(builder.Services));
+        await using var hub = await GrainHost.Start(database, builder => clock.AddTo(builder.Services));
         clock.StepTo(TestClock.Now.AddYears(-years).AddDays(-1));
         await hub.Join(Staff.Value, "Legislative Advocate", null, Duty.Staff);
         await hub.Join(Clerk.Value, "Committee Clerk", null, Duty.Clerk);
@@ -64,15 +64,15 @@ public sealed class AgedLeague
     }
 
     /// <summary>A host on a filled demonstration, on that demonstration's day.</summary>
-    public static Task<TestHub> OpenDemonstration(string database)
+    public static Task<GrainHost> OpenDemonstration(string database)
     {
         var clock = new DemoClock(TestClock.Shared);
         clock.GoOnFrom(DemoDay.FirstMorning.AddHours(1));
-        return TestHub.Start(database, builder => clock.AddTo(builder.Services));
+        return GrainHost.Start(database, builder => clock.AddTo(builder.Services));
     }
 
     /// <summary>Adds the years to a hub from <see cref="OpenDemonstration"/>.</summary>
-    public static Task AddTo(TestHub hub, int years, YearOfWork size) =>
+    public static Task AddTo(GrainHost hub, int years, YearOfWork size) =>
         new AgedLeague(hub, hub.Services.GetRequiredService<DemoClock>(), size).Live(years);
 
     private static GroupId Committee(int number) => new(Invariant($"c{number}"));

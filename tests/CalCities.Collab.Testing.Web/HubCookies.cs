@@ -10,15 +10,15 @@ namespace CalCities.Collab.Testing;
 public static class HubCookies
 {
     /// <summary>The cookies of each member, in their order.</summary>
-    public static Task<CookieContainer[]> Cookies(this TestHub hub, IEnumerable<MemberId> members) =>
+    public static Task<CookieContainer[]> Cookies(this GrainHost hub, IEnumerable<MemberId> members) =>
         Task.WhenAll(members.Select(hub.Cookies));
 
     /// <summary>The cookies of a member who has signed in, good at any host on this hub's database.</summary>
-    public static Task<CookieContainer> Cookies(this TestHub hub, MemberId member) =>
+    public static Task<CookieContainer> Cookies(this GrainHost hub, MemberId member) =>
         hub.CookiesAt(member, hub.Services.GetRequiredService<TimeProvider>().GetUtcNow());
 
     /// <summary>The same for a host whose cookies go by another clock, as a demonstration's do.</summary>
-    public static async Task<CookieContainer> CookiesAt(this TestHub hub, MemberId member, DateTimeOffset now)
+    public static async Task<CookieContainer> CookiesAt(this GrainHost hub, MemberId member, DateTimeOffset now)
     {
         const string Scheme = CookieAuthenticationDefaults.AuthenticationScheme;
         var credential = await hub.Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser on a device", "test");

@@ -23,14 +23,14 @@ namespace CalCities.Collab;
 
 /// <summary>Live pages over a real hub: its log, its grains and its lists.</summary>
 /// <param name="shared">The hub of the whole class. Without it, or with <see cref="OwnHubAttribute"/>, a test starts its own.</param>
-public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncLifetime
+public abstract class PagesOnAHub(GrainHost? shared = null) : BunitContext, IAsyncLifetime
 {
     protected static readonly TimeSpan Patience = Effort.Patience;
 
-    private readonly TestHub? sharedHub = OwnHubAttribute.IsOnThisTest ? null : shared?.Hub;
+    private readonly GrainHost? sharedHub = OwnHubAttribute.IsOnThisTest ? null : shared;
     private BunitAuthorizationContext signedIn = null!;
 
-    protected TestHub Hub { get; private set; } = null!;
+    protected GrainHost Hub { get; private set; } = null!;
 
     protected OwnIds Own { get; } = new();
 
@@ -39,7 +39,7 @@ public abstract class PagesOnAHub(OneHub? shared = null) : BunitContext, IAsyncL
 
     public async ValueTask InitializeAsync()
     {
-        Hub = sharedHub ?? await TestHub.Start();
+        Hub = sharedHub ?? await GrainHost.Start();
         OwnBill = sharedHub is null ? SomeBills.Observed : OwnBills.Next();
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();

@@ -16,7 +16,7 @@ using static System.FormattableString;
 namespace CalCities.Collab.Bench;
 
 /// <summary>The demonstration, grown by ordinary commands to so many times a real league: its years, people and largest things.</summary>
-internal sealed class SizedLeague(TestHub hub, int times)
+internal sealed class SizedLeague(GrainHost hub, int times)
 {
     public const string Discussion = "long-discussion", Committee = "long-meeting", Assembly = "large-meeting";
     public const string Department = "large-department", Bill = "202520260AB3001";

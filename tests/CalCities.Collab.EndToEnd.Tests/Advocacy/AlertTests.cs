@@ -4,7 +4,7 @@ namespace CalCities.Collab;
 
 /// <summary>The league asks, a mayor finds it on Today and answers, and staff see it; and staff enter a rulemaking that a member follows.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
+public sealed class AlertTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>No other test gives this mayor anything to do: Today shows only the first few to-dos.</summary>
     private const string Mayor = "gtlr-member-11";

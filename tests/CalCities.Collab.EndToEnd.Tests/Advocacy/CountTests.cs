@@ -15,7 +15,7 @@ public sealed class CountTests(Chromium chromium)
     public async Task Staff_ask_the_cities_of_two_undecided_members_and_a_mayor_calls_and_hears_the_result()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var staff = await chromium.Visit(host.Address);
         await staff.SignIn("staff", $"/bills/{Bill}");
         await OnPage.FromStaffMenu(staff, "Count the votes");

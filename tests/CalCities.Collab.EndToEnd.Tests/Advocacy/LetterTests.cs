@@ -7,7 +7,7 @@ namespace CalCities.Collab;
 
 /// <summary>A city's official writes a letter from the league's sample while staff watch the count.</summary>
 [Collection(nameof(FirstLane))]
-public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
+public sealed partial class LetterTests(SmallDemo hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306", Fact = "What would your city lose? Give a fact or a number", Reasons = "Your reasons, in your own words";
 

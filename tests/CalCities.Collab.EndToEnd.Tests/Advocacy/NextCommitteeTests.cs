@@ -18,7 +18,7 @@ public sealed class NextCommitteeTests(Chromium chromium)
     public async Task Staff_choose_the_next_committee_and_a_city_that_disagrees_writes_to_it_for_its_own_position()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         var bill = SomeBills.Number.Id;
         await PassInCommittee(host);
         await using var staff = await chromium.Visit(host.Address);
@@ -59,10 +59,10 @@ public sealed class NextCommitteeTests(Chromium chromium)
         await Expect(mayor.Page.Locator("#own-position:visible")).ToBeInViewportAsync();
     }
 
-    private static DateOnly Today(InProcessHub host) => California.Day(host.Services.GetRequiredService<TimeProvider>().GetUtcNow());
+    private static DateOnly Today(WholeHost host) => California.Day(host.Services.GetRequiredService<TimeProvider>().GetUtcNow());
 
     /// <summary>The league opposes the bill and Davis supports it. The extract doesn't say whether it is fiscal.</summary>
-    private static async Task PassInCommittee(InProcessHub host)
+    private static async Task PassInCommittee(WholeHost host)
     {
         var dispatcher = host.Services.GetRequiredService<ICommandDispatcher>();
         var program = new Actor.Program(BillView.DemoProgram);

@@ -99,7 +99,7 @@ public sealed class FormWalkTests(Chromium chromium)
     public async Task No_live_form_loses_an_early_answer_ignores_a_press_or_carries_its_answers_to_another_subject()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var hub = await InProcessHub.Start(database);
+        await using var hub = await WholeHost.StartDemo(database);
         await using var committee = await SmallCommittee.Found(hub.Address);
         await using var walk = new FormWalk(hub.Address, chromium);
         await AddWhatTheDemonstrationLacks(hub);
@@ -122,7 +122,7 @@ public sealed class FormWalkTests(Chromium chromium)
         Assert.True(faults.Length == 0, string.Join('\n', faults));
     }
 
-    private static async Task AddWhatTheDemonstrationLacks(InProcessHub hub)
+    private static async Task AddWhatTheDemonstrationLacks(WholeHost hub)
     {
         await using var staff = await (await HubSession.SignIn(hub.Address, Staff)).Connect();
         foreach (var measure in (BillId[])[new(Measure), new(OtherMeasure)])
@@ -130,7 +130,7 @@ public sealed class FormWalkTests(Chromium chromium)
         AskedMember caller = new(new(Chair), "") { Calls = [new(new("4"), "Assembly District 4")] };
         var call = new AlertCommand.Call("Call your member.", TestClock.Now.AddDays(9), ["Davis"], [caller]);
         await Send(new AlertId(Bill).Stream, call with { Script = new("CX10", "Assembly Housing Committee", "It costs homes.") });
-        await TestHub.CaughtUp(hub.Services);
+        await hub.CaughtUp();
 
         async Task Send(StreamId to, ICommand command)
         {

@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 
 /// <summary>The steps of docs/use, followed in a demonstration of their own. On the way they take the manual's pictures.</summary>
 [Long]
-public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed partial class ManualWalkTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private const string Opposed = "/bills/202520260AB306";
 

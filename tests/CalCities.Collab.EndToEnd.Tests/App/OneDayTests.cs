@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>One bill's way through the league in a day: notice, packet, committee, Board, letter, hearing and outcome, each a click from the one before.</summary>
 /// <remarks>Its import changes the current session for the whole hub, so it has a demonstration of its own.</remarks>
-public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class OneDayTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     /// <summary>The extract's bills are moved to a session that has not ended, whenever this runs.</summary>
     private const string Years = "20972098", Session = "2097–98", Bill = "AB 9001", Page = $"/bills/{Years}0AB9001";

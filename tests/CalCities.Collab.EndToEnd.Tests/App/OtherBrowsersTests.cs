@@ -13,13 +13,13 @@ public sealed class OtherBrowsersTests(Chromium chromium)
     {
         await using var browser = await OtherBrowser.Start(name);
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
 
         await browser.Go(new(host.Address, "/signin?q=eq-member-01"));
         await browser.Press("button[value='eq-member-01']");
         await browser.Sees("h1", "Today");
 
-        await browser.Go(new(host.Address, $"/threads/{await DemonstrationHub.OpenThread(host.Address, "Bins")}"));
+        await browser.Go(new(host.Address, $"/threads/{await SmallDemo.OpenThread(host.Address, "Bins")}"));
         await browser.Press(".composer textarea:enabled");
         await browser.Press("[data-format='bold']");
         await browser.Type("green bins");

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab;
 
 /// <summary>Opens a hub's pages and collects their <see cref="PageMistakes"/>, and which routes it has seen.</summary>
-internal sealed class PageWalk(InProcessHub hub, Chromium chromium) : IAsyncDisposable
+internal sealed class PageWalk(WholeHost hub, Chromium chromium) : IAsyncDisposable
 {
     public const string Nobody = "nobody";
 

@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>Every page of the demonstration as people with different eyes, hands and devices meet it.</summary>
 /// <remarks>A page grows with what it lists, so these tests have a demonstration of their own, and add nothing to it.</remarks>
-public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class PagesTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     /// <summary>The frame of an email's preview runs no script, not even the tests' own.</summary>
     internal const string ScriptInEmail = "Blocked script execution in 'about:srcdoc'";

@@ -23,7 +23,7 @@ public sealed class ReleasedDataTests
         await using var database = await HubDatabase.On(kind);
         await Restore(database, "c5e01fa/meetings.backup", 7_735);
         KeptLedger ledger;
-        await using (var hub = await ReleasedHub.Start(database))
+        await using (var hub = await ReleasedPages.Start(database))
         {
             await ShowsTheMeeting(hub);
             ledger = await KeptLedger.Of(hub.Address);
@@ -54,7 +54,7 @@ public sealed class ReleasedDataTests
         }
 
         var migrations = await database.Rows(Migrations);
-        await using (var hub = await ReleasedHub.Start(database))
+        await using (var hub = await ReleasedPages.Start(database))
             await ShowsTheMeeting(hub);
         Assert.NotEmpty(migrations);
         Assert.Equal(migrations, await database.Rows(Migrations));
@@ -68,7 +68,7 @@ public sealed class ReleasedDataTests
         await using var database = await HubDatabase.On(kind);
         await Restore(database, "c5e01fa/bills.backup", 27_241);
 
-        await using (var hub = await ReleasedHub.Start(database))
+        await using (var hub = await ReleasedPages.Start(database))
         {
             await hub.Shows(Member, "/groups/hced", "57 new");
             await hub.Shows(Member, "/inbox", "started the discussion “SB 677: what should we tell the Board?”",
@@ -232,10 +232,10 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheSecondRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database))
+        await using (var hub = await ReleasedPages.Start(database))
         {
             await ShowsTheFacts(hub, "201dec6f");
-            Assert.StartsWith("%PDF-", await hub.Get(ReleasedHub.Nobody, "/fppc/1.pdf"), StringComparison.Ordinal);
+            Assert.StartsWith("%PDF-", await hub.Get(ReleasedPages.Nobody, "/fppc/1.pdf"), StringComparison.Ordinal);
             var certificate = await hub.Get("eq-member-02", "/briefings/wildfire-zones/certificate.pdf");
             Assert.StartsWith("%PDF-", certificate, StringComparison.Ordinal);
         }
@@ -245,7 +245,7 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheThirdRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database))
+        await using (var hub = await ReleasedPages.Start(database))
         {
             await ShowsTheFacts(hub, "5add9183");
             // That release left 28–6 in the trail after the clerk had corrected a ballot.
@@ -263,12 +263,12 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheFourthRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database, new(2026, 12, 31, 2, 0, 0, TimeSpan.Zero)))
+        await using (var hub = await ReleasedPages.Start(database, new(2026, 12, 31, 2, 0, 0, TimeSpan.Zero)))
         {
             await ShowsTheFacts(hub, "6a6d8ddc");
-            await hub.Shows(ReleasedHub.Nobody, CaucusAgenda, "Agenda not found");
-            Assert.StartsWith("%PDF-", await hub.Get(ReleasedHub.Nobody, "/agendas/eq-next/minutes.pdf"), StringComparison.Ordinal);
-            Assert.StartsWith("PK", await hub.Get(ReleasedHub.Nobody, "/agendas/eq-next/minutes.docx"), StringComparison.Ordinal);
+            await hub.Shows(ReleasedPages.Nobody, CaucusAgenda, "Agenda not found");
+            Assert.StartsWith("%PDF-", await hub.Get(ReleasedPages.Nobody, "/agendas/eq-next/minutes.pdf"), StringComparison.Ordinal);
+            Assert.StartsWith("PK", await hub.Get(ReleasedPages.Nobody, "/agendas/eq-next/minutes.docx"), StringComparison.Ordinal);
             foreach (var reader in (string[])["ps-chair", "ps-member-05", "ps-member-08", "staff"])
                 Assert.DoesNotContain("912,000 dollars", await hub.Get(reader, "/threads/siren-tests"), StringComparison.Ordinal);
         }
@@ -279,7 +279,7 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheFifthRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database, new(2027, 1, 3, 12, 30, 0, TimeSpan.Zero)))
+        await using (var hub = await ReleasedPages.Start(database, new(2027, 1, 3, 12, 30, 0, TimeSpan.Zero)))
         {
             await ShowsTheFacts(hub, "75c6b092");
             await hub.Shows("ps-member-05", "/groups/latino?tab=people", "This roster is private.");
@@ -293,7 +293,7 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheSixthRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database, new(2027, 1, 5, 13, 30, 0, TimeSpan.Zero)))
+        await using (var hub = await ReleasedPages.Start(database, new(2027, 1, 5, 13, 30, 0, TimeSpan.Zero)))
         {
             await ShowsTheFacts(hub, "c141bbaf");
             Assert.DoesNotContain("Latino", await hub.Text("ps-member-05", "/people/hced-member-36", "main"), StringComparison.Ordinal);
@@ -305,7 +305,7 @@ public sealed class ReleasedDataTests
 
     private static async Task HoldsTheSeventhRelease(HubDatabase database)
     {
-        await using (var hub = await ReleasedHub.Start(database, new(2027, 1, 9, 12, 45, 0, TimeSpan.Zero)))
+        await using (var hub = await ReleasedPages.Start(database, new(2027, 1, 9, 12, 45, 0, TimeSpan.Zero)))
         {
             await ShowsTheFacts(hub, "fc572780");
             Assert.DoesNotContain("LGBTQ", await hub.Text("ps-member-05", "/people/eq-member-33", "main"), StringComparison.Ordinal);
@@ -327,7 +327,7 @@ public sealed class ReleasedDataTests
     }
 
     /// <summary>Each line of facts.txt that begins with an address: the page, who opens it, and a phrase that it shows.</summary>
-    private static async Task ShowsTheFacts(ReleasedHub hub, string release)
+    private static async Task ShowsTheFacts(ReleasedPages hub, string release)
     {
         var facts = File.ReadLines(Repository.Released($"{release}/facts.txt")).Where(line => line.StartsWith('/')).ToList();
         Assert.NotEmpty(facts);
@@ -335,7 +335,7 @@ public sealed class ReleasedDataTests
             fact => hub.Shows(fact[0] == CaucusAgenda ? "staff" : fact[1], fact[0], fact[2]));
     }
 
-    private static async Task ShowsTheMeeting(ReleasedHub hub)
+    private static async Task ShowsTheMeeting(ReleasedPages hub)
     {
         const string Member = "eq-member-11";
         await hub.Shows(Member, "/meetings/eq-next",

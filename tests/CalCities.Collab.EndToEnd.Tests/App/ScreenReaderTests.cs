@@ -16,7 +16,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await Started(orca).Until("Screen reader on");
-        host = Started(await InProcessHub.Start(Started(await HubDatabase.ForDemonstration()))).Address;
+        host = Started(await WholeHost.StartDemo(Started(await HubDatabase.ForDemonstration()))).Address;
         member = Started(await Started(new Chromium { Desktop = orca.Desktop }).Visit(host, new(ReadsWhilePrerendering: true)));
         await orca.FocusBrowser();
         await orca.Until("Chromium frame");
@@ -31,7 +31,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
     [Fact]
     public async Task A_member_hears_who_posted_reads_struck_words_as_struck_and_posts()
     {
-        var thread = await DemonstrationHub.OpenThread(host, "Bins");
+        var thread = await SmallDemo.OpenThread(host, "Bins");
         await using var other = await chromium.VisitThread(host, "eq-member-03", thread);
         await Open($"/threads/{thread}");
 
@@ -58,7 +58,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await committee.Meet(SmallCommittee.Moment.Seconded);
         await committee.Do(new MeetingCommand.MakeMotion(SmallCommittee.Members[2], MotionKind.Amend, new(null, "", "Lower the rates")));
         await committee.Do(new MeetingCommand.SecondMotion(2, SmallCommittee.Members[3]));
-        await Open($"/threads/{await DemonstrationHub.OpenThread(host, "Bins")}");
+        await Open($"/threads/{await SmallDemo.OpenThread(host, "Bins")}");
         await member.SendsPresses();
 
         await committee.Do(new MeetingCommand.OpenVote(2, VoteMethod.RollCall));

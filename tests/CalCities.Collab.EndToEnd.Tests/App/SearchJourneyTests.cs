@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 [Collection(nameof(SecondLane))]
-public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SearchJourneyTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_member_finds_a_bill_and_a_post_by_keyboard_and_no_query_is_an_error()

@@ -45,7 +45,7 @@ public sealed class WalkTests(Chromium chromium)
     public async Task No_page_shows_markup_two_periods_a_raw_name_or_an_empty_link_or_logs_an_error_for_any_role_or_state()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var hub = await InProcessHub.Start(database);
+        await using var hub = await WholeHost.StartDemo(database);
         await using var walk = new PageWalk(hub, chromium);
 
         await SendALetter(walk);

@@ -10,7 +10,7 @@ namespace CalCities.Collab;
 
 /// <summary>The frame around every page, and a discussion on a phone.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
+public sealed class WorkspaceTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_member_finds_what_is_unread_from_the_side_bar_and_keeps_it_on_public_pages()
@@ -163,7 +163,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
     private async Task<ThreadId> WithPosts(string title, int count)
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, title);
+        var thread = await SmallDemo.OpenThread(hub.Address, title);
         await Post(thread, 1, count);
         await hub.CaughtUp();
         return thread;

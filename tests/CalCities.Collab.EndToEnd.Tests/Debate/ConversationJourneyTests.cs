@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 
 /// <summary>Starting, repairing, asking and reading, in real browsers.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class ConversationJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class ConversationJourneyTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_chair_starts_in_the_wrong_group_repairs_it_and_asks_the_right_one_and_no_draft_is_lost()

@@ -10,7 +10,7 @@ namespace CalCities.Collab;
 
 /// <summary>Five people take a bill from a caucus's view, through the committee's debate and vote, to the Board and back.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class DebateJourneyTests(SmallDemo hub, Chromium chromium)
 {
     private const string Bill = "202520260SB569", Thread = "/threads/sb569-caltrans";
     private const string Typed = "a city may leave the agreement within 90 days";

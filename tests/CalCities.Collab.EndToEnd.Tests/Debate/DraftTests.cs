@@ -4,14 +4,14 @@ namespace CalCities.Collab;
 
 /// <summary>What one has begun to write is never lost.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
+public sealed class DraftTests(SmallDemo hub, Chromium chromium)
 {
     private const string Draft = "Our council has not voted yet; I expect “watch” — ¿quién más?";
 
     [Fact]
     public async Task A_draft_survives_a_dropped_connection_and_what_is_written_meanwhile()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A line that drops");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A line that drops");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-03", thread);
         visitor.Forgive("console:");   // Blazor tells the console that its line was cut
 
@@ -26,7 +26,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_draft_survives_a_reload_and_is_there_in_another_browser()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A page loaded again");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A page loaded again");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-04", thread);
 
         await visitor.WritingBox().FillAsync(Draft);
@@ -47,7 +47,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_text_whose_press_is_too_old_stays_though_another_was_posted_under_its_key()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "One key on two devices");
+        var thread = await SmallDemo.OpenThread(hub.Address, "One key on two devices");
         await using var staff = await chromium.VisitThread(hub.Address, "staff", thread);
         await staff.WritingBox().FillAsync(Draft);
         await Post(staff);
@@ -72,7 +72,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     public async Task Drafts_that_an_earlier_release_left_in_a_tab_come_back()
     {
         const string Bill = "202520260AB306";
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Begun before the upgrade");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Begun before the upgrade");
         await using var staff = await chromium.VisitThread(hub.Address, "staff", thread);
         await staff.Page.AddInitScriptAsync(
             $$"""
@@ -94,7 +94,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_paste_of_many_lines_is_kept_once_a_frame_and_what_came_last_when_the_page_goes()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A long paste");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A long paste");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-12", thread);
         // Blazor hears the same pagehide and tells the host to end the circuit; here the page stays a moment longer than a real one would,
         // and what it had under way (that a rendering is done) reaches the host after that.
@@ -129,7 +129,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_post_that_got_no_answer_goes_again_by_itself_though_the_line_never_dropped_and_leaves_the_box_to_the_next()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "No answer");
+        var thread = await SmallDemo.OpenThread(hub.Address, "No answer");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-07", thread);
 
         await PostWithoutAnswer();
@@ -159,13 +159,13 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     public async Task A_draft_survives_a_kill_of_the_server_and_what_was_sent_meanwhile_is_posted_by_itself(string database)
     {
         await using var own = await HubDatabase.ForDemonstration(database);
-        await using var host = await HostProcess.Start(own, DemonstrationHub.Settings);
-        var thread = await DemonstrationHub.OpenThread(host.Address, "A server that dies");
+        await using var host = await HostProcess.Start(own, SmallDemo.Settings);
+        var thread = await SmallDemo.OpenThread(host.Address, "A server that dies");
         await using var visitor = await chromium.VisitThread(host.Address, "eq-member-05", thread);
         visitor.Forgive("console:");   // Blazor tells the console that its line was cut
 
         await visitor.WritingBox().FillAsync("Our council");
-        var other = await DemonstrationHub.OpenThread(host.Address, "A post on its way");
+        var other = await SmallDemo.OpenThread(host.Address, "A post on its way");
         await using var sender = await chromium.VisitThread(host.Address, "eq-member-06", other);
         sender.Forgive("console:");
         await host.Kill();

@@ -21,7 +21,7 @@ internal sealed class FastDebate(ThreadId thread, HubClient[] members) : IAsyncD
         List<HubClient> members = [];
         foreach (var persona in (string[])["eq-member-01", "eq-member-02", "eq-member-03"])
             members.Add(await (await HubSession.SignIn(host, persona)).Connect(TestContext.Current.CancellationToken));
-        var debate = new FastDebate(thread ?? await DemonstrationHub.OpenThread(host, "Who pays for the bins?"), [.. members]);
+        var debate = new FastDebate(thread ?? await SmallDemo.OpenThread(host, "Who pays for the bins?"), [.. members]);
         while (debate.Posts < posts)
             await debate.Post();
         return debate;

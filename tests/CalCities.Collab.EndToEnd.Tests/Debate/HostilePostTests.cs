@@ -7,13 +7,13 @@ namespace CalCities.Collab;
 
 /// <summary>Posts that try to run a script, reach another host or break the page, written in a real browser and read in another.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
+public sealed class HostilePostTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task No_hostile_post_runs_a_script_reaches_another_host_or_breaks_the_page()
     {
         Assert.True(HostilePosts.All.Length >= 60);
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Hostile posts");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Hostile posts");
         await using var writer = await chromium.VisitThread(hub.Address, "eq-member-06", thread);
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-07", thread);
 

@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 [Collection(nameof(SecondLane))]
-public sealed class LimitedDiscussionTests(DemonstrationHub hub, Chromium chromium)
+public sealed class LimitedDiscussionTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_discussion_that_is_limited_while_its_script_loads_tells_an_outsider_so_and_works_once_it_is_opened_again()

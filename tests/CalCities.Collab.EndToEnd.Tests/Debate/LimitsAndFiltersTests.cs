@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>What only a browser shows of forms and desks: nothing typed, chosen or checked is lost.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class LimitsAndFiltersTests(DemonstrationHub hub, Chromium chromium)
+public sealed class LimitsAndFiltersTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task Too_large_a_file_or_text_is_refused_on_its_form_before_it_is_sent()

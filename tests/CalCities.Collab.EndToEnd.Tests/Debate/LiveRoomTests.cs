@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>Two officials of one committee, each at a browser of their own.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
+public sealed class LiveRoomTests(SmallDemo hub, Chromium chromium)
 {
     private const string One = "eq-member-01";
     private const string Other = "eq-member-02";
@@ -19,15 +19,15 @@ public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
     public async Task The_same_holds_when_each_is_on_a_host_of_their_own_on_one_PostgreSQL()
     {
         await using var database = await HubDatabase.ForDemonstration("PostgreSQL");
-        await using var first = await InProcessHub.Start(database);
-        await using var second = await InProcessHub.Start(database);
+        await using var first = await WholeHost.StartDemo(database);
+        await using var second = await WholeHost.StartDemo(database);
 
         await Debate(first.Address, second.Address);
     }
 
     private async Task Debate(Uri hostOfOne, Uri hostOfOther)
     {
-        var thread = await DemonstrationHub.OpenThread(hostOfOne, "Costs of the new organics rule");
+        var thread = await SmallDemo.OpenThread(hostOfOne, "Costs of the new organics rule");
         await using var one = await chromium.VisitThread(hostOfOne, One, thread);
         await using var other = await chromium.VisitThread(hostOfOther, Other, thread);
         await Assertions.Expect(one.Page.GetByText("2 here now")).ToBeVisibleAsync();

@@ -4,7 +4,7 @@ namespace CalCities.Collab;
 
 /// <summary>What only a browser has: a selection in a bill's text, and a file from its own chooser.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class PassageTests(DemonstrationHub hub, Chromium chromium)
+public sealed class PassageTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task Selected_words_and_a_chosen_file_go_into_one_post()

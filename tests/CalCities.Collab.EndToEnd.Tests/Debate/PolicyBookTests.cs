@@ -12,7 +12,7 @@ namespace CalCities.Collab;
 using static OnPage;
 
 /// <summary>It changes the demonstration's policy book, so it has a demonstration of its own.</summary>
-public sealed class PolicyBookTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class PolicyBookTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private const string Old = "Neighbors should be heard in public before a landfill is permitted.";
     private const string New = "Neighbors should be heard in public twice before a landfill is permitted.";

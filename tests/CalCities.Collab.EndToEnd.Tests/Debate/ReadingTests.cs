@@ -5,12 +5,12 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 [Collection(nameof(SecondLane))]
-public sealed class ReadingTests(DemonstrationHub hub, Chromium chromium)
+public sealed class ReadingTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_long_thread_that_is_opened_and_left_is_read_only_as_far_as_it_was_on_the_screen()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Ninety posts");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Ninety posts");
         await using var writer = await (await HubSession.SignIn(hub.Address, "eq-member-01")).Connect(CancellationToken.None);
         var tallerThanAScreen = string.Join("\n\n", Enumerable.Repeat("Rates follow costs.", 40));
         for (var i = 1; i <= 90; i++)
@@ -30,7 +30,7 @@ public sealed class ReadingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task In_a_crowd_what_was_read_is_told_later_and_at_the_latest_when_the_page_goes()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A crowd");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A crowd");
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-09", thread);
 
         var told = await reader.Page.EvaluateAsync<string>(

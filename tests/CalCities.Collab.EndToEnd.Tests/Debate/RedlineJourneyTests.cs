@@ -6,12 +6,12 @@ namespace CalCities.Collab;
 
 /// <summary>A member attaches a Word file that still has comments.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class RedlineJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class RedlineJourneyTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task She_is_asked_in_the_writing_box_and_readers_get_the_file_once_she_says_so()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Our wording");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Our wording");
         await using var author = await chromium.VisitThread(hub.Address, "eq-member-01", thread);
         await author.WritingBox().FillAsync("Here are our notes on the bill.");
 

@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>While others write, nothing that a reader can press moves, and what she presses counts.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class SteadyDebateTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
 {
     private const string Reader = "eq-member-05";
 

@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>A long thread and its writing box in a real browser.</summary>
 [Collection(nameof(SecondLane))]
-public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
+public sealed partial class ThreadPageTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_thread_of_five_hundred_posts_keeps_the_place_while_older_ones_come_and_leads_to_any_post()
@@ -118,7 +118,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     [Fact]
     public async Task The_focus_stays_in_a_row_whatever_is_pressed_there()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Keys in a row");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Keys in a row");
         var member = await HubSession.SignIn(hub.Address, "eq-member-02");
         await using var client = await member.Connect(TestContext.Current.CancellationToken);
         await Post(client, thread, "theirs", "Rates follow costs.");
@@ -172,7 +172,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     [Fact]
     public async Task One_signs_in_opens_a_thread_and_posts_with_the_keyboard_alone()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Keys alone");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Keys alone");
         await using var visitor = await chromium.Visit(hub.Address);
         await visitor.Page.GotoAsync("/signin?q=eq-member-08");
         await visitor.TabTo("button[value='eq-member-08']");
@@ -193,7 +193,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     [Fact]
     public async Task Someone_is_mentioned_with_the_keyboard_alone()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Names");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Names");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-09", thread);
         await visitor.WritingBox().PressSequentiallyAsync("What do you say, @");
         var names = visitor.Page.GetByRole(AriaRole.Listbox, new() { Name = "People to mention" });
@@ -212,7 +212,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     [Fact]
     public async Task A_post_of_ten_thousand_characters_goes_through_and_one_more_is_refused_on_the_spot_with_its_text_kept()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Long words");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Long words");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-10", thread);
         await visitor.WritingBox().FillAsync(new string('水', 10_001));
         await visitor.PostButton().ClickAsync();
@@ -229,7 +229,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     [Fact]
     public async Task One_answers_with_a_quote_of_the_words_that_one_has_marked()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Quotes");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Quotes");
         var member = await HubSession.SignIn(hub.Address, "eq-member-02");
         await using var client = await member.Connect(TestContext.Current.CancellationToken);
         await Post(client, thread, "first", "Rates follow costs, and haulers wait for neither.");
@@ -302,7 +302,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     /// <summary>A thread in which three members write in turn: n1, n2, …</summary>
     private async Task<ThreadId> LongThread(int posts)
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Who pays for rate adjustments?");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Who pays for rate adjustments?");
         string[] said =
         [
             "The reimbursement language now names local jurisdictions. That was our first condition for support.",

@@ -6,12 +6,12 @@ namespace CalCities.Collab;
 
 /// <summary>What she writes and presses on a phone without a connection.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class WaitingPostsTests(DemonstrationHub hub, Chromium chromium)
+public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_post_that_is_typed_over_before_the_hub_answers_is_posted_or_waits_above_the_box()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Quick to the next post");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Quick to the next post");
         await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
         var (page, posts) = (writer.Page, writer.Posts().Locator(".words"));
         await writer.WritingBox().FillAsync("Good morning.");

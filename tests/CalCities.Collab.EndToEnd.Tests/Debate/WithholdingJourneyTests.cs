@@ -4,12 +4,12 @@ namespace CalCities.Collab;
 
 /// <summary>A member posts what is privileged, and two people take it off a colleague's open page.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class WithholdingJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class WithholdingJourneyTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_post_leaves_an_open_page_when_its_author_asks_and_is_withheld_when_staff_confirm()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "The hauler’s contract");
+        var thread = await SmallDemo.OpenThread(hub.Address, "The hauler’s contract");
         await using var author = await chromium.VisitThread(hub.Address, "eq-member-01", thread);
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-02", thread);
         await author.WritingBox().FillAsync("Counsel advises us to settle.");

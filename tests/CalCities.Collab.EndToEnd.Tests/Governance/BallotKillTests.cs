@@ -77,7 +77,7 @@ public abstract class BallotKillTests(string database)
     /// <summary>Makes the assembly in this process, on the database that the host will open: the vote is open, and the electors are signed in.</summary>
     private static async Task<(OpenVote, Elector[])> Assemble(HubDatabase database, Uri host)
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
+        await using var hub = await GrainHost.Start(database.ConnectionString, null, ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
         var room = await OpenVote.InSession(hub, Electors);
         await room.Put();
         var cookies = await hub.Cookies(room.Electors);

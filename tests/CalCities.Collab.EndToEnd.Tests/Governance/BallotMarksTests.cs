@@ -17,7 +17,7 @@ public sealed class BallotMarksTests(Chromium chromium)
     public async Task Her_marks_outlast_the_page_a_new_ballot_starts_from_the_recorded_one_and_signing_out_asks_first()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await OpenVoting(host.Address);
         await using var phone = await chromium.Visit(host.Address, new(390, 844));
         await phone.SignIn(Voter, Address);
@@ -48,7 +48,7 @@ public sealed class BallotMarksTests(Chromium chromium)
         await Press(phone, "Replace ballot");
         await IsRecorded(phone, "rank-0-0=1 rank-1-0=3");
 
-        await phone.Page.GotoAsync($"/threads/{await DemonstrationHub.OpenThread(host.Address, "Who should preside?")}");
+        await phone.Page.GotoAsync($"/threads/{await SmallDemo.OpenThread(host.Address, "Who should preside?")}");
         await phone.WritingBox().FillAsync("I have voted");
         await SignOut(phone, "You wrote and haven’t posted: “I have voted”");
         await Press(phone, "Sign out anyway");

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 /// <summary>From staff's review to the chair's page. On its own hub, since the review lists every bill that other tests import.</summary>
-public sealed class BeforeMeetingTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class BeforeMeetingTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private const string Condition = "Exempt small cities";
 

@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>The clerk undoes one slip at once, and finds another only after the adjournment.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class CorrectionTests(DemonstrationHub hub, Chromium chromium)
+public sealed class CorrectionTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task The_clerk_undoes_a_step_and_corrects_the_roll_and_the_result_follows_when_the_chair_confirms()

@@ -11,7 +11,7 @@ public sealed class ElectionTests(Chromium chromium)
     public async Task Three_stand_and_rank_each_other_and_after_a_lot_the_winner_presides()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var staff = await chromium.Visit(host.Address);
         await staff.SignIn("staff", "/groups/womens/election");
         await staff.Page.GetByLabel("Title", new() { Exact = true }).FillAsync("Election of the president");
@@ -92,7 +92,7 @@ public sealed class ElectionTests(Chromium chromium)
         await Expect(voter.Page.GetByText("Your ballot is recorded.")).ToBeVisibleAsync();
     }
 
-    private async Task<Visitor> Stand(InProcessHub host, string persona, string election)
+    private async Task<Visitor> Stand(WholeHost host, string persona, string election)
     {
         var member = await chromium.Visit(host.Address, new(390, 844));
         await member.SignIn(persona, new Uri(election).AbsolutePath);

@@ -19,7 +19,7 @@ public sealed class FloorElectionTests(Chromium chromium)
     public async Task A_nomination_is_in_its_members_statement_and_the_winner_heads_the_minutes_and_takes_office_at_the_adjournment()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var division = await Found(host.Address, GroupKind.Division);
         await using var chair = await chromium.Visit(host.Address, new(1400, 900));
         await using var member = await chromium.Visit(host.Address, new(390, 844));

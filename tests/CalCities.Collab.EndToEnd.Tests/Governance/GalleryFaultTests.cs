@@ -71,7 +71,7 @@ public sealed class GalleryFaultTests(Chromium chromium)
     private static async Task<(OpenVote, System.Net.CookieContainer[])> Assemble(HubDatabase database)
     {
         var port = HostProcess.FreePort().ToString(CultureInfo.InvariantCulture);
-        await using var hub = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", port));
+        await using var hub = await GrainHost.Start(database.ConnectionString, null, ("Cluster:SiloPort", port));
         var room = await OpenVote.InSession(hub, 5);
         await room.Put();
         return (room, [.. await hub.Cookies(room.Electors)]);

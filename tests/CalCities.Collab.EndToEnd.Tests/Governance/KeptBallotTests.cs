@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 
 /// <summary>A ballot that got no answer is cast later as it was pressed, or the page says that it was not recorded.</summary>
 [Long]
-public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class KeptBallotTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private static readonly MemberId Member = SmallCommittee.Members[0];
 
@@ -126,7 +126,7 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
     public async Task A_ballot_pressed_while_the_host_is_dead_is_cast_when_it_is_back()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var host = await HostProcess.Start(database, SmallDemo.Settings);
         await using var committee = await Found(host.Address);
         await using var phone = await AtTheBallot(committee, host.Address);
         phone.Forgive("console:");   // Blazor tells the console that its line was cut

@@ -14,7 +14,7 @@ namespace CalCities.Collab;
 
 /// <summary>The committee's next meeting from its roll to its record, each of its people at a browser of their own.</summary>
 /// <remarks>It measures pages that grow with what other tests add, so it has a demonstration of its own.</remarks>
-public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private const string Meeting = "/meetings/eq-next";
     private const string Landfills = "SB 594: public hearings on new landfills";

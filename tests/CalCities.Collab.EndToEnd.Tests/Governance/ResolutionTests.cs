@@ -23,7 +23,7 @@ public sealed class ResolutionTests(Chromium chromium)
     public async Task A_draft_passes_two_committees_is_amended_on_the_floor_and_stands_in_the_minutes_as_adopted()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var sponsor = await Visit(host, "eq-member-01", "/resolutions");
         await sponsor.Page.GetByRole(AriaRole.Link, new() { Name = "Draft a resolution" }).ClickAsync();
         await sponsor.Page.GetByLabel("Title").FillAsync("Storm drains");
@@ -90,7 +90,7 @@ public sealed class ResolutionTests(Chromium chromium)
     public async Task A_petition_gets_its_48th_signature_and_stays_open_in_public_after_the_Assembly_refers_it()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await As(host.Address, "staff", Annual.Stream, Paper(2, "delegate-003"), Paper(2, "delegate-004"));
         await using var president = await Visit(host, "board-president", "/conferences/annual/2");
         await using var signer = await Visit(host, "delegate-001", "/conferences/annual/2", Phone);
@@ -126,7 +126,7 @@ public sealed class ResolutionTests(Chromium chromium)
     public async Task The_desk_hands_a_citys_vote_to_its_alternate_and_reports_that_in_the_minutes()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         var alternate = Personas.Find("eq-member-01")!;
         var named = Personas.Delegates.Single(one => one.City == alternate.City);
         var yesterday = California.Day(TestClock.Now).AddDays(-1);
@@ -149,7 +149,7 @@ public sealed class ResolutionTests(Chromium chromium)
 
     private static ConferenceCommand.Sign Paper(int number, string persona) => new(number, 1, CityId.OfName(Personas.Find(persona)!.City!));
 
-    private static async Task Convene(InProcessHub host, GroupId group, string meeting, string chair, params string[] present)
+    private static async Task Convene(WholeHost host, GroupId group, string meeting, string chair, params string[] present)
     {
         await TwoMakeAQuorum(host.Address, group);
         var checkIns = present.Select(one => new MeetingCommand.CheckIn(new MemberId(one), new MemberId(one), IsRemote: false));
@@ -182,7 +182,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await Expect(Button(chair, "Close the vote")).ToHaveCountAsync(0);
     }
 
-    private async Task Approve(InProcessHub host, GroupId group, string meeting, string presiding, string moving)
+    private async Task Approve(WholeHost host, GroupId group, string meeting, string presiding, string moving)
     {
         await Convene(host, group, meeting, presiding, presiding, moving);
         await using var chair = await Visit(host, presiding, $"/meetings/{meeting}");
@@ -194,7 +194,7 @@ public sealed class ResolutionTests(Chromium chromium)
     }
 
     /// <summary>The president calls the item with these words, before two delegates on their phones.</summary>
-    private async Task<(Visitor Mover, Visitor Seconder)> OpenTheAssembly(InProcessHub host, Visitor president, string words)
+    private async Task<(Visitor Mover, Visitor Seconder)> OpenTheAssembly(WholeHost host, Visitor president, string words)
     {
         const string Address = "/meetings/assembly-next";
         await Convene(host, GroupId.Assembly, "assembly-next", "board-president", "delegate-001", "delegate-002");
@@ -203,7 +203,7 @@ public sealed class ResolutionTests(Chromium chromium)
         return (await Visit(host, "delegate-001", Address, Phone), await Visit(host, "delegate-002", Address, Phone));
     }
 
-    private async Task<Visitor> Visit(InProcessHub host, string persona, string page, VisitorSettings? settings = null)
+    private async Task<Visitor> Visit(WholeHost host, string persona, string page, VisitorSettings? settings = null)
     {
         var visitor = await chromium.Visit(host.Address, settings);
         await visitor.SignIn(persona, page);

@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>A remote member takes part by typing, and nobody leaves the meeting's page.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class RoomDebateTests(DemonstrationHub hub, Chromium chromium)
+public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
 {
     private const string Question = "My audio is down. Does this reach existing wells?", Unsent = "Thank you, then we";
 

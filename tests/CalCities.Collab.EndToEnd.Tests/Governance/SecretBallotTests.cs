@@ -78,7 +78,7 @@ public sealed class SecretBallotTests(Chromium chromium)
     private async Task<byte[]> Hold()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var host = await HostProcess.Start(database, SmallDemo.Settings);
         await using var staff = await Enter(host, "staff", Election);
         await using var first = await Enter(host, "eq-member-32", $"{Election}/inspect");
         await using var second = await Enter(host, "hced-member-32", $"{Election}/inspect");

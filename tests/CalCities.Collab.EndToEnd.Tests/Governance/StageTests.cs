@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>The chair's stage on a tablet and beside a video call, and a member's phone.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class StageTests(DemonstrationHub hub, Chromium chromium)
+public sealed class StageTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>Whole within the window and not covered, while nothing is scrolled.</summary>
     private const string IsInView = """

@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 
 /// <summary>The chair enters a deciding Yes for a member, who sees it at once and has it corrected by the league's clerk.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class StatementTests(DemonstrationHub hub, Chromium chromium)
+public sealed class StatementTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_member_disputes_a_ballot_that_the_chair_entered_and_the_leagues_clerk_corrects_the_result()

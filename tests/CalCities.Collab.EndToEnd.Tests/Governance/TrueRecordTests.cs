@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>Chair, phone and wall: the record says what the body did, although the roll changes and a connection drops.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
+public sealed class TrueRecordTests(SmallDemo hub, Chromium chromium)
 {
     private const string SetLine = "async isDown => { (await import('./circuit.js')).line.isDown = isDown; }";
 

@@ -7,7 +7,7 @@ namespace CalCities.Collab;
 
 /// <summary>The real case of a gut-and-amend: AB 831 began with gaming compacts and came back about sweepstakes. Where ../shared/data is absent, a made extract of the same shape stands in.</summary>
 [Collection(nameof(FirstLane))]
-public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
+public sealed partial class Ab831Tests(SmallDemo hub, Chromium chromium)
 {
     private const string Before = "Gaming: Tribal-state gaming compacts.", After = "Gambling: operation of a contest or sweepstakes.";
 

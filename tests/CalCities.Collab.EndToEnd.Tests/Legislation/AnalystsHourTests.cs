@@ -20,7 +20,7 @@ public sealed class AnalystsHourTests(Chromium chromium)
     public async Task An_analyst_pastes_80_numbers_to_a_shared_list_with_notes_and_an_amendment_arrives_and_the_report_names_it()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var admin = await Enter("admin", "/admin/imports");
         await Import(admin, isAmended: false, "80 new, 0 changed");
 

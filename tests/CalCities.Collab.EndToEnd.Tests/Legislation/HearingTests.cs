@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>A hearing of the Legislature, told by one who sits there and followed by others.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
+public sealed class HearingTests(SmallDemo hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306";
 

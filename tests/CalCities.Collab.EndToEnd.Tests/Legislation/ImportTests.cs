@@ -129,7 +129,7 @@ public sealed class ImportTests : IDisposable
     private static async Task<ImportResult> ImportHere(string connectionString, string extract)
     {
         // The host stops while rules still follow the import, and Orleans would log each of their calls as an error.
-        await using var hub = await TestHub.Start(connectionString,
+        await using var hub = await GrainHost.Start(connectionString,
             builder => builder.Logging.AddFilter("Orleans", LogLevel.None), ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
         return await BillImport.Of(hub.Services).Run(extract);
     }

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 /// <summary>On its own hub, since the review lists every bill that other tests import.</summary>
-public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class ReviewTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     [Fact]
     public async Task Staff_review_by_keyboard_faster_than_the_hub_answers_and_undo_it_all()

@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>What the browser does for a suspense sheet before it is confirmed.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class SuspenseSheetTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SuspenseSheetTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_mark_that_is_made_without_a_connection_is_there_after_a_reload()

@@ -7,7 +7,7 @@ namespace CalCities.Collab;
 
 /// <summary>Passkeys and sessions in a real browser, with an authenticator that Chromium plays.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
+public sealed class AccountTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>Browsers know passkeys at localhost without https, and at 127.0.0.1 not at all.</summary>
     private Uri Host => new UriBuilder(hub.Address) { Host = "localhost" }.Uri;
@@ -97,7 +97,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_page_whose_session_is_ended_elsewhere_says_so_and_its_draft_is_kept()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Signed out from afar");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Signed out from afar");
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-21", thread);
         await reader.WritingBox().FillAsync("Half a thought");
         await using var elsewhere = await chromium.Visit(hub.Address);
@@ -178,7 +178,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
 
     private static async Task<string> IssueLinkOnEarlierHost(HubDatabase database)
     {
-        await using var earlier = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
+        await using var earlier = await GrainHost.Start(database.ConnectionString, null, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
         return $"/first/{await earlier.Grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key).Issue()}";
     }
 

@@ -23,8 +23,7 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var database = HubDatabase.OnSqlite();
         var address = new Uri($"http://127.0.0.1:{HostProcess.FreePort()}");
         await committee.Gather(database, address);
-        await using var host = await InProcessHub.Start(
-            database, settings: [$"--urls={address}", "--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        await using var host = await WholeHost.Start(database, [$"--urls={address}", .. Settings(mailbox, server)]);
         await using var chair = await SignInFromAnEmail(host, server);
 
         await committee.Ask();
@@ -67,8 +66,7 @@ public sealed class ByEmailTests(Chromium chromium)
         await using var database = HubDatabase.OnSqlite();
         var address = new Uri($"http://127.0.0.1:{HostProcess.FreePort()}");
         await committee.Gather(database, address);
-        await using var host = await InProcessHub.Start(
-            database, settings: [$"--urls={address}", "--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        await using var host = await WholeHost.Start(database, [$"--urls={address}", .. Settings(mailbox, server)]);
         await committee.Ask();
         await committee.Poll();
 
@@ -141,7 +139,7 @@ public sealed class ByEmailTests(Chromium chromium)
             await poll.WaitForNextTickAsync(limit.Token);
     }
 
-    private async Task AddForwardedTextAndPost(InProcessHub host, ReceivedMail question)
+    private async Task AddForwardedTextAndPost(WholeHost host, ReceivedMail question)
     {
         await using var mayor = await chromium.Visit(host.Address);
         await mayor.Page.GotoAsync(question.Link("/email/confirm/").ToString());
@@ -154,7 +152,7 @@ public sealed class ByEmailTests(Chromium chromium)
     }
 
     /// <summary>The button of an email leads to its anchor, also by way of an emailed sign-in link.</summary>
-    private async Task<Visitor> SignInFromAnEmail(InProcessHub host, MailServer server)
+    private async Task<Visitor> SignInFromAnEmail(WholeHost host, MailServer server)
     {
         var chair = await chromium.Visit(host.Address);
         await chair.Page.GotoAsync("/go?to=/me/notices%23groups");

@@ -4,12 +4,12 @@ namespace CalCities.Collab;
 
 /// <summary>One posts, and the other's bell counts it wherever they are.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
+public sealed class InboxTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_post_in_a_thread_that_one_follows_rings_their_bell_and_one_press_leads_to_it()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A thread to follow");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A thread to follow");
         await using var follower = await chromium.VisitThread(hub.Address, "eq-member-21", thread);
         await using var writer = await chromium.VisitThread(hub.Address, "eq-member-22", thread);
         await writer.WritingBox().FillAsync("What do haulers need?");

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 [Collection(nameof(FirstLane))]
-public sealed class LeftOfficeJourneyTests(DemonstrationHub hub, Chromium chromium)
+public sealed class LeftOfficeJourneyTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task Staff_record_that_an_official_left_office_and_take_it_back()

@@ -50,7 +50,7 @@ public sealed class MailboxTests
         await using var mailbox = await Dovecot.Start(Folders + LikeGmail);
         await using var server = new MailServer();
         await using var database = HubDatabase.OnSqlite();
-        await using var host = await InProcessHub.Start(database, settings: ["--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        await using var host = await WholeHost.Start(database, Settings(mailbox, server));
         var outbox = host.Services.GetRequiredService<IOutbox>();
         var (link, toItself) = (await Sent("mayor@city.example", "Link"), await Sent("hub@league.example", "To itself"));
         var (withoutHeader, withOtherId) = (await Sent("a@city.example", "No header"), await Sent("b@city.example", "Other id"));
@@ -95,9 +95,9 @@ public sealed class MailboxTests
         await using var mailbox = await Dovecot.Start(Folders);
         await using var server = new MailServer();
         await using var database = HubDatabase.OnSqlite();
-        await (await InProcessHub.Start(database, settings: ["--Demo:Enabled=false"])).DisposeAsync();
+        await (await WholeHost.Start(database)).DisposeAsync();
         await database.Tamper("insert into recovery_marks values ('restored', 1)");
-        await using var host = await InProcessHub.Start(database, settings: ["--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        await using var host = await WholeHost.Start(database, Settings(mailbox, server));
         var actions = host.Services.GetRequiredService<RecoveryActions>();
         var admin = new MemberId("admin");
         var link = await Sent(DateTimeOffset.MinValue);
@@ -147,8 +147,7 @@ public sealed class MailboxTests
             await mailbox.Deliver(MailProgram.Write(AddressOf(Mayor), to, "RE: Rates", "I resign.").WithVerdict("none"), "Junk");
         });
 
-        await using var host = await InProcessHub.Start(
-            database, settings: [$"--urls={address}", "--Demo:Enabled=false", .. Settings(mailbox, server)]);
+        await using var host = await WholeHost.Start(database, [$"--urls={address}", .. Settings(mailbox, server)]);
 
         Assert.Contains("could not verify", (await server.NextTo(AddressOf(Mayor), "Check your reply")).Text, StringComparison.Ordinal);
         Assert.Empty(await database.Rows("select kind from events where kind = 'threads.posted.v1'"));

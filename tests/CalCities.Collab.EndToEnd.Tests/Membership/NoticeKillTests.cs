@@ -90,7 +90,7 @@ public abstract class NoticeKillTests(string database)
     /// <summary>Makes the committee in this process, on the database that the host will open: its members follow the thread and want their mails at once. Gives the chair's session.</summary>
     private static async Task<HubSession> Gather(HubDatabase database, Uri host)
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.AddInboxMailer<NoOutbox>(),
+        await using var hub = await GrainHost.Start(database.ConnectionString, builder => builder.AddInboxMailer<NoOutbox>(),
             ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
         await hub.Found(Eq.Value, "Environmental Quality");
         await hub.Join(Chair.Value, "Mayor", "Davis", seats: (Eq, Role.Chair));

@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 
 /// <summary>The questions of a roster and of an invitation in a real browser; nothing is applied.</summary>
 [Collection(nameof(FirstLane)), Long]
-public sealed class RosterPreviewTests(DemonstrationHub hub, Chromium chromium)
+public sealed class RosterPreviewTests(SmallDemo hub, Chromium chromium)
 {
     private const string Roster = """
         2026 roster

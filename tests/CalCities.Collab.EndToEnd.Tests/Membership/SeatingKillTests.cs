@@ -40,7 +40,7 @@ public abstract class SeatingKillTests(string database)
 
     private static async Task<HubSession> Vote(HubDatabase database, Uri host)
     {
-        await using var hub = await TestHub.Start(
+        await using var hub = await GrainHost.Start(
             database.ConnectionString, null, ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
         await hub.Found(Caucus.Value, "Caucus", GroupKind.Caucus);
         var chair = await hub.Join("chair", "Mayor", "Davis", seats: (Caucus, Role.Chair));

@@ -5,7 +5,7 @@ namespace CalCities.Collab;
 
 /// <summary>Seats, delegates and groups as the league's staff keep them in a real browser.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SeatsTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task A_seat_is_filled_and_vacated_with_the_keyboard_alone_which_is_never_lost()

@@ -63,7 +63,7 @@ public sealed class BriefingKillTests
     /// <summary>Gives each person's link, by their address.</summary>
     private static async Task<Dictionary<string, string>> Announce(HubDatabase database)
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, _ => { }, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
+        await using var hub = await GrainHost.Start(database.ConnectionString, _ => { }, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
         await hub.Join("staff", "Staff", null, Duty.Staff);
         var announce = new BriefingCommand.Announce(SomeBriefings.At(TestClock.Now.AddDays(9), Places), 0);
         Assert.IsType<Outcome.Recorded>(await hub.Dispatcher.Execute(new MemberId("staff"), Packaging, new("announce"), announce));

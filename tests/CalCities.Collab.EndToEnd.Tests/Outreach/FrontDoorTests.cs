@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 using static OnPage;
 
 /// <summary>A first visit. It holds the demonstration's meeting and changes its rosters, so it has a demonstration of its own.</summary>
-public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class FrontDoorTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     [Fact]
     public async Task The_icon_that_browsers_ask_for_by_themselves_is_there_for_anyone()

@@ -4,7 +4,7 @@ namespace CalCities.Collab;
 
 /// <summary>The clock of speeches, windows and reminders, in a browser whose own clock is wrong and can be set.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class ClockTests(DemonstrationHub hub, Chromium chromium)
+public sealed class ClockTests(SmallDemo hub, Chromium chromium)
 {
     [Fact]
     public async Task It_counts_by_the_servers_time_and_speaks_at_a_minute_at_ten_seconds_and_at_the_end_only()

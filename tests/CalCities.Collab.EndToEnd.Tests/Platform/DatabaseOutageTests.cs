@@ -16,7 +16,7 @@ public sealed class DatabaseOutageTests(Chromium chromium)
     {
         await using var database = await HubDatabase.OnPostgres();
         using var line = new DatabaseLine(database);
-        await using var host = HostProcess.Prepared(null, [line.Setting, .. DemonstrationHub.Settings]);
+        await using var host = HostProcess.Prepared(null, [line.Setting, .. SmallDemo.Settings]);
         var starting = host.Start();
         await host.Prints(step);
 
@@ -25,7 +25,7 @@ public sealed class DatabaseOutageTests(Chromium chromium)
         line.Mend();
 
         await starting;
-        await DemonstrationHub.OpenThread(host.Address, "After the outage");
+        await SmallDemo.OpenThread(host.Address, "After the outage");
         TestContext.Current.TestOutputHelper?.WriteLine(host.Output);
         Assert.Null((await ReleasedDataTests.Keeper(database).Verify(TestContext.Current.CancellationToken)).FirstFault);
     }
@@ -37,8 +37,8 @@ public sealed class DatabaseOutageTests(Chromium chromium)
     {
         await using var database = await HubDatabase.ForDemonstration("PostgreSQL");
         using var line = new DatabaseLine(database);
-        await using var host = await HostProcess.Start(null, [line.Setting, .. DemonstrationHub.Settings]);
-        var thread = await DemonstrationHub.OpenThread(host.Address, "While the database is away");
+        await using var host = await HostProcess.Start(null, [line.Setting, .. SmallDemo.Settings]);
+        var thread = await SmallDemo.OpenThread(host.Address, "While the database is away");
         await using var writer = await chromium.VisitThread(host.Address, "eq-member-07", thread);
         await using var comer = await chromium.Visit(host.Address, new(390, 844));
         await comer.SignIn("eq-member-08", "/health/live");

@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>The desks of staff and admins, worked with the keyboard alone.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
+public sealed class DeskTests(SmallDemo hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306";
 

@@ -11,7 +11,7 @@ namespace CalCities.Collab;
 
 /// <summary>A page is read before its circuit is there, and becomes live under the reader's eyes and hands.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
+public sealed class FirstLookTests(SmallDemo hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306";
 
@@ -142,7 +142,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task Without_a_circuit_a_stance_is_recorded_by_HTTP_but_not_for_whoever_signed_in_since()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A slow line");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A slow line");
         await using var phone = await Phone(reachesHub: true);
         await phone.SignIn("eq-chair", "/health/live");
         await Open(phone, $"/threads/{thread}");
@@ -160,7 +160,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task After_a_press_is_recorded_by_HTTP_each_button_shows_the_record_and_its_next_press_acts_on_that()
     {
-        var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Second thoughts"), TestContext.Current.CancellationToken);
+        var (thread, cancel) = (await SmallDemo.OpenThread(hub.Address, "Second thoughts"), TestContext.Current.CancellationToken);
         await using var chair = await (await HubSession.SignIn(hub.Address, "eq-chair")).Connect(cancel);
         await using var member = await (await HubSession.SignIn(hub.Address, "eq-member-02")).Connect(cancel);
         await Send(chair, new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Rates rise.", []));
@@ -194,7 +194,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_post_goes_out_though_the_line_was_cut_while_the_circuit_started()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A false start");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A false start");
         await using var phone = await chromium.Visit(hub.Address, new(390, 844, ReadsWhilePrerendering: true));
         await phone.Page.AddInitScriptAsync("""
             if (!sessionStorage.wasCut) WebSocket.prototype.send = function () { sessionStorage.wasCut = true; this.close(); };
@@ -225,7 +225,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_discussion_takes_an_agreement_and_a_reply_before_it_is_live_and_says_what_still_waits_on_another_page()
     {
-        var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Quick fingers"), TestContext.Current.CancellationToken);
+        var (thread, cancel) = (await SmallDemo.OpenThread(hub.Address, "Quick fingers"), TestContext.Current.CancellationToken);
         await using var author = await (await HubSession.SignIn(hub.Address, "eq-member-02")).Connect(cancel);
         await author.Execute(thread.Stream, "p1", new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Rates rise.", []), cancel);
         await using var phone = await Phone();

@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 
 /// <summary>What every live form does under real keys and presses. Each test has a city of its own.</summary>
 [Collection(nameof(FirstLane))]
-public sealed class FormTests(DemonstrationHub hub, Chromium chromium)
+public sealed class FormTests(SmallDemo hub, Chromium chromium)
 {
     private const string Save = "Enter the delegates", Date = "Date of the council’s action";
 

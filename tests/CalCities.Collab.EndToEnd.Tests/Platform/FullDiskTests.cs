@@ -40,13 +40,13 @@ public sealed class FullDiskTests(Chromium chromium)
 
     private async Task FillAndFree(HubDatabase database)
     {
-        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var host = await HostProcess.Start(database, SmallDemo.Settings);
         // Beside a long reading, such as a backup, the write-ahead log can't start over: every append needs new room.
         await using var reading = new SqliteConnection($"{database.ConnectionString};Mode=ReadOnly;Pooling=False");
         await reading.OpenAsync();
         await using var begin = new SqliteCommand("begin; select position from head", reading);
         await begin.ExecuteNonQueryAsync();
-        var thread = await DemonstrationHub.OpenThread(host.Address, "On a full disk");
+        var thread = await SmallDemo.OpenThread(host.Address, "On a full disk");
         await using var member = await chromium.VisitThread(host.Address, "eq-member-02", thread);
         await using var admin = await chromium.Visit(host.Address);
         await admin.SignIn("admin", "/admin");

@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 /// <summary>On a hub of its own, since other tests leave meetings under way.</summary>
-public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class HiddenTabTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     /// <summary>A browser without a screen hides no tab. "wait" moves the page's date and runs its half-minute timers.</summary>
     private const string Controls = """
@@ -33,7 +33,7 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
     [Fact]
     public async Task A_hidden_tab_pauses_and_comes_back_with_its_draft_and_place_or_for_a_vote()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A hidden tab");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A hidden tab");
         await using var chair = await (await HubSession.SignIn(hub.Address, SmallCommittee.Chair)).Connect();
         foreach (var number in Enumerable.Range(1, 20))
             await Post(number);
@@ -70,7 +70,7 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
     [Fact]
     public async Task A_paused_tab_never_shows_a_post_that_was_withheld_since_even_without_a_connection()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A withheld memo");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A withheld memo");
         await using var chair = await (await HubSession.SignIn(hub.Address, SmallCommittee.Chair)).Connect();
         await chair.Execute(thread.Stream, "memo", new ThreadCommand.Post(new("memo"), null, null, Stance.None, "Counsel advises", []));
         await using var member = await chromium.Visit(hub.Address);
@@ -140,7 +140,7 @@ public sealed class HiddenTabTests(DemonstrationHub hub, Chromium chromium) : IC
     [Fact]
     public async Task A_tab_still_posts_after_a_pause_of_two_hours_and_after_being_hidden_once_it_had_reconnected()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A long pause");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A long pause");
         await using var member = await chromium.Visit(hub.Address);
         var page = member.Page;
         await page.AddInitScriptAsync(Controls);

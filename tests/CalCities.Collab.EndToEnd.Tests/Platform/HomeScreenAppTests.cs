@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>The hub on an iPhone's Home Screen, as far as Chromium can play one.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class HomeScreenAppTests(DemonstrationHub hub, Chromium chromium)
+public sealed class HomeScreenAppTests(SmallDemo hub, Chromium chromium)
 {
     private const string OldIPhone = """
         delete Promise.withResolvers;
@@ -69,7 +69,7 @@ public sealed class HomeScreenAppTests(DemonstrationHub hub, Chromium chromium)
 
     private async Task DraftsOutlastTheApp(Visitor phone)
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A closed app");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A closed app");
         await phone.Page.GotoAsync($"/threads/{thread}");
         await Expect(phone.WritingBox()).ToBeEnabledAsync();
         await CutTheLine(phone);

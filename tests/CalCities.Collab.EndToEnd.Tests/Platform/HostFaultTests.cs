@@ -33,8 +33,8 @@ public sealed class HostFaultTests
     {
         await using var database = await HubDatabase.ForDemonstration("PostgreSQL");
         // The first one has the feed's runner.
-        await using var frozen = await HostProcess.Start(database, DemonstrationHub.Settings);
-        await using var healthy = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var frozen = await HostProcess.Start(database, SmallDemo.Settings);
+        await using var healthy = await HostProcess.Start(database, SmallDemo.Settings);
         using var here = await SteadyWriters.Begin(healthy.Address);
         using var there = await SteadyWriters.Begin(frozen.Address);
         var active = $"{Members} where port = {frozen.SiloPort} and status = 3";
@@ -96,7 +96,7 @@ public sealed class HostFaultTests
     public async Task A_single_host_on_SQLite_goes_on_after_it_was_frozen()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var host = await HostProcess.Start(database, SmallDemo.Settings);
         using var writers = await SteadyWriters.Begin(host.Address);
 
         await host.Signal("STOP");
@@ -118,7 +118,7 @@ public sealed class HostFaultTests
             .FirstOrDefault(File.Exists);
         Assert.SkipWhen(library is null, "Install libfaketime (faketime).");
         await using var database = await HubDatabase.ForDemonstration(kind);
-        await using var host = HostProcess.Prepared(database, DemonstrationHub.Settings);
+        await using var host = HostProcess.Prepared(database, SmallDemo.Settings);
         var offset = Path.Combine(host.Folder, "clock");
         await File.WriteAllTextAsync(offset, "+0");
         host.Variables["LD_PRELOAD"] = library;

@@ -102,7 +102,7 @@ public sealed class HostTests
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docker", "Dockerfile"), Cancel),
             @"HEALTHCHECK.*\\\n\s*CMD (\[.*\])").Groups[1].Value)!;
 
-        await using (var host = await InProcessHub.Start(database, settings: "--Demo:Enabled=false"))
+        await using (var host = await WholeHost.Start(database))
             Assert.Equal(0, await Check(host.Address.Port));
         Assert.Equal(1, await Check(HostProcess.FreePort()));
 

@@ -8,14 +8,14 @@ namespace CalCities.Collab;
 
 /// <summary>Someone types Japanese. The keys with which she chooses among its candidates do nothing else.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class InputMethodTests(DemonstrationHub hub, Chromium chromium)
+public sealed class InputMethodTests(SmallDemo hub, Chromium chromium)
 {
     private const int EscapeCode = 27, InputMethodCode = 229;
 
     [Fact]
     public async Task Its_Enter_picks_no_mention()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Input methods");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Input methods");
         await using var visitor = await chromium.VisitThread(hub.Address, "eq-member-09", thread);
         await visitor.WritingBox().PressSequentiallyAsync("@");
         await visitor.Page.GetByRole(AriaRole.Listbox, new() { Name = "People to mention" }).WaitForAsync();

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 [Collection(nameof(FirstLane))]
-public sealed class InvalidAcknowledgmentTests(DemonstrationHub hub, Chromium chromium)
+public sealed class InvalidAcknowledgmentTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>In the message, the method's name is followed by one byte for its list of arguments, then the rendering's number.</summary>
     private const string AcknowledgeRendering127 = """
@@ -20,7 +20,7 @@ public sealed class InvalidAcknowledgmentTests(DemonstrationHub hub, Chromium ch
     [Fact]
     public async Task A_page_that_acknowledges_a_rendering_that_was_never_sent_loses_its_circuit()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A browser that miscounts");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A browser that miscounts");
         await using var member = await chromium.VisitThread(hub.Address, "eq-member-03", thread);
         await member.Page.EvaluateAsync(AcknowledgeRendering127);
 

@@ -33,7 +33,7 @@ public sealed class KeepingTests : IDisposable
         Assert.Equal((0, ""), (named.Code, named.Errors));
         var link = new Uri(named.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1]);
         Assert.Equal("hub.example.org", link.Host);
-        await using var hub = await TestHub.Start(own.ConnectionString);
+        await using var hub = await GrainHost.Start(own.ConnectionString);
         Assert.True(EntryToken.TryRead(link.Segments[^1], out var member, out var secret));
         Assert.Equal(EntryState.Good, (await hub.Grains.GetGrain<IEntryGrain>(member.Value).Use(secret)).State);
         Assert.False(await hub.Services.GetRequiredService<AccountDirectory>().NeedsFirstAdmin(Ending));
@@ -45,7 +45,7 @@ public sealed class KeepingTests : IDisposable
     public async Task That_command_leaves_a_suspended_account_alone()
     {
         await using var own = await HubDatabase.On("SQLite");
-        await using (var hub = await TestHub.Start(own.ConnectionString))
+        await using (var hub = await GrainHost.Start(own.ConnectionString))
         {
             var member = await hub.Join("former", "Hub administrator", null, Duty.Admin);
             await hub.Services.GetRequiredService<IAccountBook>().Save([(member, "former@league.example")], Ending);
@@ -64,8 +64,8 @@ public sealed class KeepingTests : IDisposable
         var archive = Path.Combine(folder, "hub.zip");
         await using var own = await HubDatabase.ForDemonstration();
         var there = $"--ConnectionStrings:Hub={own.ConnectionString}";
-        await using var host = await HostProcess.Start(own, DemonstrationHub.Settings);
-        var thread = await DemonstrationHub.OpenThread(host.Address, "Bins");
+        await using var host = await HostProcess.Start(own, SmallDemo.Settings);
+        var thread = await SmallDemo.OpenThread(host.Address, "Bins");
         var member = await HubSession.SignIn(host.Address, "eq-member-02");
         await using (var client = await member.Connect(Ending))
         {
@@ -78,7 +78,7 @@ public sealed class KeepingTests : IDisposable
         }
 
         var backedUp = await Done(host.Folder, ["backup", archive, there], Archived);
-        await DemonstrationHub.OpenThread(host.Address, "After the backup");
+        await SmallDemo.OpenThread(host.Address, "After the backup");
         await host.Kill();
         Assert.Single(await own.Rows("select stream from events where kind like 'threads.opened%' and body like '%After the backup%'"));
         await Done(host.Folder, ["verify", there], Verified);
@@ -92,7 +92,7 @@ public sealed class KeepingTests : IDisposable
             Assert.Equal(Archived[..^1].Select(figure => backedUp[figure]), Archived[..^1].Select(figure => restored[figure]));
             Assert.Equal([restored["events"], 0], [checkedHere.Events, checkedHere.Faults]);
 
-            await using var next = await InProcessHub.Start(other);
+            await using var next = await WholeHost.StartDemo(other);
             // The keys came along: whoever was signed in still is.
             await using var reader = await member.ConnectTo(next.Address, Ending);
             var posted = reader.Follow(thread.Stream, 0, Ending).TakeWhile(message => message.Type is not TopicMessage.CurrentType)

@@ -20,7 +20,7 @@ public sealed class KilledTabTests(Chromium chromium)
     public async Task What_was_typed_outlasts_a_killed_tab_is_gone_once_saved_and_never_replaces_a_newer_text_unasked()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         await using var phone = await chromium.Visit(host.Address, new(390, 844));
         await using var laptop = await chromium.Visit(host.Address);
         await phone.Page.Context.AddInitScriptAsync(HearsNoEnd);

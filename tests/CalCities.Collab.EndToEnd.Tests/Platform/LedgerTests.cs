@@ -17,7 +17,7 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
     public async Task A_member_goes_from_a_result_to_its_receipt_which_the_program_checks_without_a_database()
     {
         await using var database = await HubDatabase.ForDemonstration();
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         var vote = (await KeptLedger.Of(host.Address)).Entries.First(entry => entry.Votes is [{ Ballots.IsEmpty: false }]);
         await using var member = await chromium.Visit(host.Address);
         await member.SignIn("eq-member-02");
@@ -92,7 +92,7 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
 
     private static async Task<KeptLedger> Keep(HubDatabase database)
     {
-        await using var host = await InProcessHub.Start(database);
+        await using var host = await WholeHost.StartDemo(database);
         return await KeptLedger.Of(host.Address);
     }
 

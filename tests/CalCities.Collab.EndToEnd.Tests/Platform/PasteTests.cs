@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace CalCities.Collab;
 
 [Collection(nameof(SecondLane))]
-public sealed class PasteTests(DemonstrationHub hub, Chromium chromium)
+public sealed class PasteTests(SmallDemo hub, Chromium chromium)
 {
     private const string Redline = "<p>A director <s>shall</s> <u>may</u> serve, and dues rise by <s>3</s><u>5</u> percent.</p>";
 
@@ -33,7 +33,7 @@ public sealed class PasteTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task Struck_words_stay_struck_in_a_post_and_are_left_out_of_a_resolution_with_a_warning()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A pasted redline");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A pasted redline");
         await using var member = await chromium.VisitThread(hub.Address, "eq-member-12", thread);
         var box = member.Page.Locator(".composer textarea");
         await Expect(box).ToBeEnabledAsync();

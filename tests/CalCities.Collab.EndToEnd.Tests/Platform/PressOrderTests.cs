@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 
 /// <summary>One member's ballots from two devices and the clerk's entries for her, through relays that delay, reorder and repeat.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class PressOrderTests(DemonstrationHub hub, Chromium chromium)
+public sealed class PressOrderTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>
     /// Holds every press and entry on its way to the hub, by HTTP or over the circuit, until the test lets it through. A call that is

@@ -11,7 +11,7 @@ using static CalCities.Collab.SmallCommittee;
 namespace CalCities.Collab;
 
 /// <summary>A meeting in hasty hands: nothing is entered that nobody chose, and each mishap has a way out in the room.</summary>
-public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+public sealed class PressTests(SmallDemo hub, Chromium chromium) : IClassFixture<SmallDemo>
 {
     private const string Unfold = "document.querySelectorAll('.room details').forEach(details => details.open = true)";
 

@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 
 /// <summary>Presses at random moments from the first paint on, on a line that is slow, loses messages and is cut, with reloads.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
+public sealed class RandomPressTests(SmallDemo hub, Chromium chromium)
 {
     private const int Posts = 13, Choices = 4;
     private const string Post = "[data-local=post]", Sounding = "#card-motion-1 .option", Ballot = ".ballots .green";
@@ -123,7 +123,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
 
     private async Task<ThreadId> NewThread(HubClient author)
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Random presses");
+        var thread = await SmallDemo.OpenThread(hub.Address, "Random presses");
         for (var i = 1; i <= Posts; i++)
             await Send(author, thread, new ThreadCommand.Post(new($"p{i}"), null, null, Stance.None, $"Point {i}.", []));
         await Send(author, thread, new ThreadCommand.Propose(null, new(null, "", "Ask the county to pay")));

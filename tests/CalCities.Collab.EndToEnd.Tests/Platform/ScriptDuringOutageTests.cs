@@ -11,7 +11,7 @@ public sealed class ScriptDuringOutageTests
     {
         await using var database = await HubDatabase.ForDemonstration("PostgreSQL");
         using var line = new DatabaseLine(database);
-        await using var hub = await InProcessHub.Start(database, settings: line.Setting);
+        await using var hub = await WholeHost.StartDemo(database, line.Setting);
         using var handler = new HttpClientHandler { CookieContainer = (await HubSession.SignIn(hub.Address, "admin")).Cookies };
         using var script = new HttpClient(handler) { BaseAddress = hub.Address };
         Assert.Equal(HttpStatusCode.OK, await StatusOf("/bills"));

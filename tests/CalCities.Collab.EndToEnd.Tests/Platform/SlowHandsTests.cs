@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>A press takes its time, and so does a phone that sleeps: neither may cost a ballot.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SlowHandsTests(SmallDemo hub, Chromium chromium)
 {
     /// <summary>Blazor draws no further while so many renderings are unanswered.</summary>
     private const int MostUnanswered = 10;

@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 
 /// <summary>Someone is quicker than the line to the hub: no key and no press is lost without a word.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
+public sealed class SlowLineTests(SmallDemo hub, Chromium chromium)
 {
     private const string HoldOnceADialogIsDrawn = """
         () => new MutationObserver((_, watching) => {

@@ -25,7 +25,7 @@ public sealed class DemoAfterImportTests
     [Fact]
     public async Task Imported_bills_and_legislators_get_nothing_made_up_and_members_debate_and_vote_on_such_a_bill()
     {
-        await using var hub = await TestHub.Start(null, host =>
+        await using var hub = await GrainHost.Start(null, host =>
         {
             host.AddDemonstration();
             host.Services.Remove(host.Services.Single(one => !one.IsKeyedService && one.ImplementationType == typeof(DemoFill)));
@@ -47,7 +47,7 @@ public sealed class DemoAfterImportTests
     }
 
     /// <summary>Imports the tests' extract with its AB 9001 under this number, and its SB 9002 as SB 594.</summary>
-    private static async Task Import(TestHub hub, string number)
+    private static async Task Import(GrainHost hub, string number)
     {
         using var extract = new ExtractFolder();
         foreach (var table in Directory.GetFiles(extract.Path))
@@ -81,7 +81,7 @@ public sealed class DemoAfterImportTests
     }
 
     /// <summary>All that the Legislature says of a bill.</summary>
-    private static async Task<string> Record(TestHub hub, BillId id)
+    private static async Task<string> Record(GrainHost hub, BillId id)
     {
         var bill = await View<BillView, BillEvent>(hub, id.Stream);
         Assert.NotEmpty(bill.History);
@@ -89,7 +89,7 @@ public sealed class DemoAfterImportTests
             new { bill.Subject, bill.Place, bill.Authors, bill.Versions, bill.Words, bill.Analyses, bill.History, bill.RollCalls });
     }
 
-    private static async Task<TView> View<TView, TEvent>(TestHub hub, StreamId stream)
+    private static async Task<TView> View<TView, TEvent>(GrainHost hub, StreamId stream)
         where TView : class, IView<TView, TEvent>
         where TEvent : class
     {

@@ -21,20 +21,20 @@ public sealed class DemoFillTests : IDisposable
     private string Database(string name) => $"Data Source={Path.Combine(folder, name)}";
 
     /// <summary>A hub with the demonstration's clock, which the test fills itself.</summary>
-    private static Task<TestHub> Unfilled(string database, (string, string)[]? settings = null) => TestHub.Start(database, host =>
+    private static Task<GrainHost> Unfilled(string database, (string, string)[]? settings = null) => GrainHost.Start(database, host =>
     {
         host.AddDemonstration();
         host.Services.Remove(host.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(DemoFill)));
     }, settings is null ? On : [.. settings, ("Demo:Actors", "false")]);
 
-    private static DemoFill Fill(TestHub hub, ICommandDispatcher dispatcher)
+    private static DemoFill Fill(GrainHost hub, ICommandDispatcher dispatcher)
     {
         var player = ActivatorUtilities.CreateInstance<DemoPlayer>(hub.Services, dispatcher);
         var upcoming = ActivatorUtilities.CreateInstance<DemoUpcoming>(hub.Services, player);
         return ActivatorUtilities.CreateInstance<DemoFill>(hub.Services, dispatcher, player, upcoming);
     }
 
-    private static DemoContent ContentOf(TestHub hub)
+    private static DemoContent ContentOf(GrainHost hub)
     {
         var now = TestClock.Now;
         return hub.Services.GetRequiredService<DemoFiles>().Read(new(California.Day(now), now));
@@ -44,7 +44,7 @@ public sealed class DemoFillTests : IDisposable
     public async Task A_demonstration_is_full_once_started_a_second_start_adds_nothing_and_a_fill_that_is_cut_off_ends_the_same()
     {
         long count;
-        await using (var hub = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On))
+        await using (var hub = await GrainHost.Start(Database("a.db"), host => host.AddDemonstration(), On))
         {
             Assert.Equal(
                 Personas.All.Select(persona => Told(persona.Slug, persona.Office, persona.City, persona.Duty, SeatsOf(persona))),
@@ -77,13 +77,13 @@ public sealed class DemoFillTests : IDisposable
             count = await Count(hub);
         }
 
-        await using var again = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On);
+        await using var again = await GrainHost.Start(Database("a.db"), host => host.AddDemonstration(), On);
         Assert.Equal(count, await Count(again));
         await AssertInterruptedFillEndsAs(again);
     }
 
     /// <summary>Part of the test above, since a fill to compare with is costly.</summary>
-    private async Task AssertInterruptedFillEndsAs(TestHub whole)
+    private async Task AssertInterruptedFillEndsAs(GrainHost whole)
     {
         await using var cut = await Unfilled(Database("cut.db"));
 
@@ -105,7 +105,7 @@ public sealed class DemoFillTests : IDisposable
     [Fact]
     public async Task Nothing_is_filled_where_the_demonstration_is_off()
     {
-        await using var hub = await TestHub.Start(Database("off.db"), host => host.AddDemonstration());
+        await using var hub = await GrainHost.Start(Database("off.db"), host => host.AddDemonstration());
 
         Assert.Equal(0, await Count(hub));
     }
@@ -116,7 +116,7 @@ public sealed class DemoFillTests : IDisposable
     public async Task A_real_hub_refuses_the_demonstrations_settings(string setting, string value, string refusal)
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(
-            () => TestHub.Start(Database("real.db"), host => host.AddDemonstration(), (setting, value)));
+            () => GrainHost.Start(Database("real.db"), host => host.AddDemonstration(), (setting, value)));
 
         Assert.Equal(refusal, refused.Message);
     }
@@ -151,7 +151,7 @@ public sealed class DemoFillTests : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     /// <summary>All that is in the log of the demonstration's streams: what happened, and by whom.</summary>
-    private static async Task<IReadOnlyList<string>> All(TestHub hub)
+    private static async Task<IReadOnlyList<string>> All(GrainHost hub)
     {
         List<string> all = [];
         foreach (var group in League.Groups)
@@ -170,7 +170,7 @@ public sealed class DemoFillTests : IDisposable
         return all;
     }
 
-    private static async Task<string[]> Events<TEvent>(TestHub hub, StreamId stream) where TEvent : class
+    private static async Task<string[]> Events<TEvent>(GrainHost hub, StreamId stream) where TEvent : class
     {
         var grain = hub.Grains.GetGrain<IStreamGrain<TEvent>>(GrainId.Create(stream.Type, stream.Key));
         List<Recorded<TEvent>> events = [];
@@ -182,11 +182,11 @@ public sealed class DemoFillTests : IDisposable
         return [.. events.Select(one => $"{one.Stream} {one.Actor.Member} {one.Event.GetType().Name} {Kinds.Write(one.Event)}")];
     }
 
-    private static async Task<TFact?> Fact<TFact>(TestHub hub, StreamId stream) where TFact : Fact =>
+    private static async Task<TFact?> Fact<TFact>(GrainHost hub, StreamId stream) where TFact : Fact =>
         (await hub.Grains.GetGrain<IFactGrain>(GrainId.Create(stream.Type, stream.Key)).GetFact()).Fact as TFact;
 
     /// <summary>Without the live briefing's start, which a deadline records up to a second after the fill.</summary>
-    private static Task<long> Count(TestHub hub) => hub.CountEventsExcept("briefings.reached.v1", "groups.election-noted.v1");
+    private static Task<long> Count(GrainHost hub) => hub.CountEventsExcept("briefings.reached.v1", "groups.election-noted.v1");
 
     /// <summary>A persona's own seats, and those that the conference's script fills on the Resolutions Committee.</summary>
     private static ImmutableArray<Seat> SeatsOf(Persona persona) => persona.Slug switch

@@ -8,19 +8,18 @@ using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace CalCities.Collab.Demo;
 
 /// <summary>The demonstration with all of its content. The test turns the clock, and lets the actors act a second at a time.</summary>
-public sealed class WholeDemonstrationTests : IDisposable
+public sealed class WholeDemonstrationTests : IAsyncDisposable
 {
     private static readonly MemberId Visitor = new("eq-member-12");
     private static readonly ThreadId Debate = new("sb594-landfills");
 
-    private readonly string folder = Migrated.Folder();
+    private readonly HubDatabase database = HubDatabase.WithTables();
     private readonly LaterClock clock = new();
     private readonly DemoAudience audience = new();
     private IServiceProvider services = null!;
@@ -56,7 +55,6 @@ public sealed class WholeDemonstrationTests : IDisposable
             clock.Later += TimeSpan.FromDays(30);
             await Send(FollowingId.Of(Visitor), new FollowingCommand.FollowBills([new("202520260AB1018")]));
             Assert.Equal(new DateOnly(2026, 4, 10), California.Day((await Get<LogQueries>().LastTime(Cancel))!.Value));
-            await first.StopAsync(Cancel);
         }
 
         clock.Later += TimeSpan.FromDays(1000);
@@ -68,13 +66,12 @@ public sealed class WholeDemonstrationTests : IDisposable
         Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
         var hearing = Content().Hearings.First(one => one.IsLive);
         Assert.NotNull((await stage.Read(hearing.Id, Cancel)).View?.UpNow);
-        await later.StopAsync(Cancel);
     }
 
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
         actors?.Dispose();
-        Directory.Delete(folder, recursive: true);
+        await database.DisposeAsync();
     }
 
     private async Task ThePastIsWhole()
@@ -248,24 +245,19 @@ public sealed class WholeDemonstrationTests : IDisposable
 
     private DemoContent Content() => Get<DemoFiles>().Read(new(California.Day(Now), Now));
 
-    private async Task<WebApplication> Start()
+    private async Task<WholeHost> Start()
     {
-        var app = Program.Build(
-        [
-            "--Demo:Enabled=true", "--Demo:Actors=false", "--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=Warning",
-            "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
-            $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
-        ], exchange =>
+        var turned = new DemoClock(clock);
+        var host = await WholeHost.Start(new WholeHostOptions
         {
-            SharedByHosts.GiveTo(exchange);
-            var turned = new DemoClock(clock);
-            exchange.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(turned).AddSingleton(turned);
+            Database = database,
+            Settings = ["--Demo:Enabled=true", "--Demo:Actors=false"],
+            Exchange = all => all.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(turned).AddSingleton(turned),
         });
-        await app.StartAsync(Cancel);
-        services = app.Services;
+        services = host.Services;
         stage = ActivatorUtilities.CreateInstance<DemoStage>(services, audience);
         actors?.Dispose();
         actors = ActivatorUtilities.CreateInstance<DemoActors>(services, audience, stage);
-        return app;
+        return host;
     }
 }

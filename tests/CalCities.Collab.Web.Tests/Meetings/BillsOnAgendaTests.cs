@@ -12,8 +12,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Two bills on a committee's agenda, each with staff's advice and a discussion, as "Put on the agenda" leaves them.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class BillsOnAgendaTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class BillsOnAgendaTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Asking = "Where do you stand";
     private static readonly DateTimeOffset Starts = TestClock.Start.AddDays(10);
@@ -66,7 +66,7 @@ public sealed class BillsOnAgendaTests(MailingHost hub) : IAsyncLifetime
         await hub.Do(staff, Meeting, new MeetingCommand.Cancel("No quorum"));
         await hub.Next(group.Ana, "canceled");
         await hub.Next(group.Ben, "canceled");
-        Assert.DoesNotContain(hub.Server.PassedOver(MailingHost.AddressOf(group.Ben)), subject => Has(subject, Asking));
+        Assert.DoesNotContain(hub.Server.PassedOver(EmailLeague.AddressOf(group.Ben)), subject => Has(subject, Asking));
         Assert.DoesNotContain(hub.Server.PassedOver(email.To), subject => Has(subject, "New discussion"));
     }
 

@@ -4,7 +4,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Live.Watching;
 using CalCities.Collab.Meetings.Floor;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,16 +11,14 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The gallery and the wall, as their pages get them.</summary>
-public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
+public sealed class GalleryTests(WholeHost host) : IClassFixture<WholeHost>
 {
-    private WholeHost Host => one.Host;
-
     [Fact]
     public async Task Nothing_is_sent_while_a_hidden_tally_changes_except_to_those_who_have_voted()
     {
-        var body = await SittingBody.On(Host, TallyPolicy.AfterOwnVote);
+        var body = await SittingBody.On(host, TallyPolicy.AfterOwnVote);
         await body.OpenVote();
-        using HttpClient guest = await Host.Browser(body.Guest), voter = await Host.Browser(body.Ana), nobody = await Host.Browser(null);
+        using HttpClient guest = await host.Browser(body.Guest), voter = await host.Browser(body.Ana), nobody = await host.Browser(null);
         using var watched = await HeardStream.Open(guest, $"/meetings/{body.Meeting}/watch/events");
         using var voted = await HeardStream.Open(voter, $"/meetings/{body.Meeting}/watch/events");
         using var wall = await HeardStream.Open(nobody, $"{await MakeLink(body)}/events");
@@ -44,8 +41,8 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task Someone_without_a_seat_is_sent_to_the_gallery_and_can_go_on_to_the_full_page()
     {
-        var body = await SittingBody.On(Host);
-        using HttpClient guest = await Host.Browser(body.Guest), member = await Host.Browser(body.Ana);
+        var body = await SittingBody.On(host);
+        using HttpClient guest = await host.Browser(body.Guest), member = await host.Browser(body.Ana);
 
         using var sent = await guest.Open($"/meetings/{body.Meeting}");
         var gallery = await guest.Read($"/meetings/{body.Meeting}/watch");
@@ -59,19 +56,19 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task The_public_watches_only_while_the_body_allows_it()
     {
-        var body = await SittingBody.On(Host);
+        var body = await SittingBody.On(host);
         var page = $"/meetings/{body.Meeting}/watch";
-        using var nobody = await Host.Browser(null);
+        using var nobody = await host.Browser(null);
         using var refused = await HeardStream.Open(nobody, $"{page}/events");
         Assert.Equal(Broadcasts.Reload, refused.First);
         Assert.Equal(["Sign in to watch"], (await nobody.Read(page)).Says("h1"));
 
-        await Host.Do(body.Group, new GroupCommand.SetRules(BodyRules.OfTheLeague with { HasPublicGallery = true }));
+        await host.Do(body.Group, new GroupCommand.SetRules(BodyRules.OfTheLeague with { HasPublicGallery = true }));
         using var watched = await HeardStream.Open(nobody, $"{page}/events");
         Assert.Contains("Trees", watched.First, StringComparison.Ordinal);
         Assert.Equal(["June meeting"], (await nobody.Read(page)).Says("h1"));
 
-        await Host.Do(body.Group, new GroupCommand.SetRules(BodyRules.OfTheLeague));
+        await host.Do(body.Group, new GroupCommand.SetRules(BodyRules.OfTheLeague));
         await AskEveryone();
         Assert.Equal(Broadcasts.Reload, await watched.Next());
     }
@@ -79,11 +76,11 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task A_member_who_is_signed_out_stops_receiving()
     {
-        var body = await SittingBody.On(Host);
-        using var guest = await Host.Browser(body.Guest);
+        var body = await SittingBody.On(host);
+        using var guest = await host.Browser(body.Guest);
         using var watched = await HeardStream.Open(guest, $"/meetings/{body.Meeting}/watch/events");
 
-        await Host.Grains.GetGrain<IAccessGrain>(body.Guest.Value).EndOthers(null);
+        await host.Grains.GetGrain<IAccessGrain>(body.Guest.Value).EndOthers(null);
         await AskEveryone();
 
         Assert.Equal(Broadcasts.Reload, await watched.Next());
@@ -92,9 +89,9 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task The_wall_s_link_opens_it_to_anyone_until_the_chair_ends_it_and_a_member_can_make_none()
     {
-        var body = await SittingBody.On(Host);
+        var body = await SittingBody.On(host);
         var (link, page) = (await MakeLink(body), $"/meetings/{body.Meeting}/wall");
-        using HttpClient nobody = await Host.Browser(null), chair = await Host.Browser(body.Chair), member = await Host.Browser(body.Ana);
+        using HttpClient nobody = await host.Browser(null), chair = await host.Browser(body.Chair), member = await host.Browser(body.Ana);
         using var wall = await HeardStream.Open(nobody, $"{link}/events");
         Assert.Single((await nobody.Read(link)).Says(".wall"));
         Assert.Empty((await nobody.Read($"{link}x")).Says(".wall"));
@@ -108,11 +105,11 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
         Assert.NotEqual(link, await MakeLink(body));
     }
 
-    private Task AskEveryone() => Host.Services.GetRequiredService<Presence>().AskAll(TestContext.Current.CancellationToken);
+    private Task AskEveryone() => host.Services.GetRequiredService<Presence>().AskAll(TestContext.Current.CancellationToken);
 
     private async Task<string> MakeLink(SittingBody body)
     {
-        using var chair = await Host.Browser(body.Chair);
+        using var chair = await host.Browser(body.Chair);
         var page = await chair.Press(await chair.Read($"/meetings/{body.Meeting}/wall"), "Make a link");
         return new Uri(page.Says("#link").Single()).AbsolutePath;
     }

@@ -18,7 +18,6 @@ using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Watching;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;

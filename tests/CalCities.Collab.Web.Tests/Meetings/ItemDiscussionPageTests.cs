@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The room's discussion on a real hub. Item 1 is on a bill that the committee discusses, and item 2 has no discussion.</summary>
-public sealed class ItemDiscussionPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string Trees = "Who waters them? Only the group and staff read it.";
     private const string Question = "A side question Everyone with an account reads it.";

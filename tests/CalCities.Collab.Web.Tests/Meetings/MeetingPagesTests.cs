@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The list of meetings, and the page on which one is scheduled.</summary>
-public sealed class MeetingPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class MeetingPagesTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);
 

@@ -30,7 +30,7 @@ public sealed partial class MeetingsByEmailTests
         if (sender == "forged")
             response.Headers.Add("Authentication-Results", "mx.example; dmarc=fail (p=reject) header.from=city.example");
         else
-            response.From[0] = MailboxAddress.Parse(sender == "home" ? "mayor@home.example" : MailingHost.AddressOf(group.Ben));
+            response.From[0] = MailboxAddress.Parse(sender == "home" ? "mayor@home.example" : EmailLeague.AddressOf(group.Ben));
 
         await hub.Receive(response);
 

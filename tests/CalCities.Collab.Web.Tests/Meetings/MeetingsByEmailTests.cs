@@ -8,8 +8,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A meeting in its members' calendars, and their answers.</summary>
-[Collection(nameof(MailingHost))]
-public sealed partial class MeetingsByEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed partial class MeetingsByEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private static readonly Place Hall = new("1400 K Street", "Room 3", "", "", true);
     private static readonly DateTimeOffset Starts = TestClock.Start.AddDays(30).AddTicks(1);

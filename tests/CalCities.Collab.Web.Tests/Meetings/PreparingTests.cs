@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A year's meetings, the usual items, excused absences and the attendance that follows from them.</summary>
-public sealed class PreparingTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class PreparingTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly Place Hall = new("City Hall", "", "", "", true);
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);

@@ -4,14 +4,13 @@ using System.Text.Json;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>What the public agenda and the API tell of a thread that only its group reads.</summary>
-public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
+public sealed class PublicBriefTests(WholeHost host) : IClassFixture<WholeHost>
 {
     private const string Text = "Most want <b>weekly</b> pickup.";
     private static readonly GroupId Eq = new("eq");
@@ -19,16 +18,14 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
     private static readonly MeetingId June = new("june");
     private int sent;
 
-    private WholeHost Host => one.Host;
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task The_brief_is_for_the_group_until_the_chair_publishes_it_and_is_gone_when_a_cited_post_is_hidden()
     {
-        await Host.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, "Air"));
-        var chair = await Host.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
-        var outsider = await Host.Join("outsider", "Mayor", "Fresno");
+        await host.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, "Air"));
+        var chair = await host.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
+        var outsider = await host.Join("outsider", "Mayor", "Fresno");
         await CaughtUp();
         var starts = TestClock.Now.AddDays(7);
         await Act(chair, June, new MeetingCommand.Schedule(Eq, "June", false, starts, new("Hall", "", "", "", true)));
@@ -61,7 +58,7 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
 
     private async Task<string> Words(MemberId? reader, string address)
     {
-        using var browser = await Host.Browser(reader);
+        using var browser = await host.Browser(reader);
         if (!address.Contains(".pdf", StringComparison.Ordinal))
             return await browser.GetStringAsync(new Uri(address, UriKind.Relative), Cancel);
         using var pdf = UglyToad.PdfPig.PdfDocument.Open(await browser.GetByteArrayAsync(new Uri(address, UriKind.Relative), Cancel));
@@ -70,7 +67,7 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
 
     private async Task<(bool HasBrief, bool HasLink)> Agenda(MemberId? reader)
     {
-        using var browser = await Host.Browser(reader);
+        using var browser = await host.Browser(reader);
         var page = await browser.GetStringAsync(new Uri("/agendas/june", UriKind.Relative), Cancel);
         Assert.Contains("Proposed motion: Ask for weekly pickup", page, StringComparison.Ordinal);
         Assert.DoesNotContain("quarrel", page, StringComparison.Ordinal);
@@ -80,8 +77,8 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
 
     private async Task<(string? Thread, string? Brief, string Tag)> Ask(MemberId owner)
     {
-        var token = await Host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", false, TestClock.Now.AddDays(1));
-        using var program = new HttpClient { BaseAddress = Host.Address };
+        var token = await host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", false, TestClock.Now.AddDays(1));
+        using var program = new HttpClient { BaseAddress = host.Address };
         program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token.Secret);
         using var answer = await program.GetAsync(new Uri("/api/v1/meetings/june", UriKind.Relative), Cancel);
         using var body = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Cancel));
@@ -95,15 +92,15 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
         where TCommand : class, ICommand
     {
         Assert.IsType<Outcome.Recorded>(
-            await Host.Dispatcher.Execute(Caller.InProcess(by), to, new CommandId($"act-{++sent}"), command, Cancel));
+            await host.Dispatcher.Execute(Caller.InProcess(by), to, new CommandId($"act-{++sent}"), command, Cancel));
         await CaughtUp();
     }
 
     /// <summary>One policy's command sets off another's, so it waits until the log has stopped growing.</summary>
     private async Task CaughtUp()
     {
-        var records = Host.Services.GetRequiredService<RecordQueries>();
+        var records = host.Services.GetRequiredService<RecordQueries>();
         for (long reached = -1, head; (head = await records.Head(Cancel)) > reached; reached = head)
-            await Host.CaughtUp(head);
+            await host.CaughtUp(head);
     }
 }

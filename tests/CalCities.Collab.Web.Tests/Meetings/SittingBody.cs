@@ -2,7 +2,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -20,7 +20,7 @@ public abstract class LetterIndexContract(string database)
     public async Task A_letter_is_in_its_city_s_list_from_its_first_word_and_in_everyone_s_once_it_was_sent()
     {
         await using var kept = await KeptDatabase.New(database);
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var queries = hub.Services.GetRequiredService<LetterQueries>();
         var (davis, staff) = (await hub.Join("davis", "Mayor", "Davis"), await hub.Join("staff", "Legislative staff", null, Duty.Staff));
         var program = new Actor.Program("test");

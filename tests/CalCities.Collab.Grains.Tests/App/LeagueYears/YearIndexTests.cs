@@ -17,7 +17,7 @@ public abstract class YearIndexContract(string database)
     private static readonly ThreadId Thread = new("water");
 
     private readonly LaterClock clock = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId chair;
     private int sent;
 
@@ -29,7 +29,7 @@ public abstract class YearIndexContract(string database)
     public async Task Each_year_counts_for_the_city_that_someone_was_of_then_as_corrected_and_without_caucuses()
     {
         await using var kept = await KeptDatabase.New(database);
-        await using (hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock)))
+        await using (hub = await GrainHost.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock)))
             await ActOverNewYear();
 
         var findings = await kept.Keeper.Verify(Cancel);

@@ -13,12 +13,12 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Conversations;
 
 /// <summary>The guard in the real dispatcher: councils of real sizes in two committees' threads on one bill.</summary>
-public sealed class SerialMeetingGuardTests(SharedSqliteHub shared) : IClassFixture<SharedSqliteHub>, IAsyncLifetime
+public sealed class SerialMeetingGuardTests(SqliteContractFixture shared) : IClassFixture<SqliteContractFixture>, IAsyncLifetime
 {
     private static readonly Actor.Program Program = new("test");
     private readonly OwnIds own = new();
     private readonly BillId bill = SomeBills.Number.Id;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private int sent;
 
     private GroupId Eq => new(own["eq"]);

@@ -3,10 +3,10 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Threads;
 
-public sealed class DraftsAndMarksGrainTests(OneHub shared) : IClassFixture<OneHub>
+public sealed class DraftsAndMarksGrainTests(GrainHost shared) : IClassFixture<GrainHost>
 {
     private readonly string chair = new OwnIds()["eq-chair"];
-    private TestHub hub = shared.Hub;
+    private GrainHost hub = shared;
 
     private IDraftsAndMarksGrain Desk => hub.Grains.GetGrain<IDraftsAndMarksGrain>(chair);
 
@@ -15,14 +15,14 @@ public sealed class DraftsAndMarksGrainTests(OneHub shared) : IClassFixture<OneH
     {
         var draft = Of("bins", 1, "Half a post") with { Stance = Stance.IfAmended, InReplyTo = new("p1"), Quote = new(new("p1"), 0, 2, 5), Mentions = [new MemberId("eq-member-01")] };
         await using var database = await KeptDatabase.New("SQLite");
-        await using (hub = await TestHub.Start(database.ConnectionString))
+        await using (hub = await GrainHost.Start(database.ConnectionString))
         {
             Assert.True(await Desk.Save(draft));
             await Desk.MarkRead(new("bins"), Versions.UpTo(7));
             await Desk.MarkRead(new("bins"), Versions.UpTo(12));
         }
 
-        await using var restarted = hub = await TestHub.Start(database.ConnectionString);
+        await using var restarted = hub = await GrainHost.Start(database.ConnectionString);
         Assert.Equal(Text(draft), Text(await Desk.Draft("bins")));
         Assert.Equal(12, await ReadUpTo("bins"));
         Assert.Null(await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("bins"));

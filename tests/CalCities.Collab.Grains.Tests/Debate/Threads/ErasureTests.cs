@@ -41,7 +41,7 @@ public sealed class ErasureTests
 
     private static async Task Erases(string database)
     {
-        await using (var hub = await TestHub.Start(database))
+        await using (var hub = await GrainHost.Start(database))
         {
             var group = await hub.Found("eq", "Environmental Quality");
             var author = await hub.Join("author", "Mayor", "Davis", Duty.None, (group, Role.Member));
@@ -88,7 +88,7 @@ public sealed class ErasureTests
     }
 
     /// <summary>One is in the file store, and one in the table of the earliest releases.</summary>
-    private static async Task ErasesFilings(TestHub hub, MemberId staff)
+    private static async Task ErasesFilings(GrainHost hub, MemberId staff)
     {
         var (files, kind) = (hub.Services.GetRequiredService<FileStore>(), new FileKind(UploadKey.FilingKind) { HasLegacyFiles = true });
         var clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
@@ -119,7 +119,7 @@ public sealed class ErasureTests
         }
     }
 
-    private static Task<List<string>> TablesWith(TestHub hub, string phrase)
+    private static Task<List<string>> TablesWith(GrainHost hub, string phrase)
     {
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         return database.Read(async connection =>

@@ -9,7 +9,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq"), Cs = new("cs");
     private static readonly ThreadId Bins = new("bins"), Fires = new("fires"), Parks = new("parks");
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId chair, member, outsider;
     private int sent;
 
@@ -19,7 +19,7 @@ public abstract class ThreadIndexContract : IAsyncLifetime
 
     public virtual async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(ConnectionString);
+        hub = await GrainHost.Start(ConnectionString);
         await hub.Found("eq", "Environmental Quality");
         await hub.Found("cs", "Community Services");
         chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));

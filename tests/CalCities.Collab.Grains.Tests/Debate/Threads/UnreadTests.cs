@@ -5,9 +5,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>What is new to a member, and where they are mentioned.</summary>
-public sealed class UnreadTests(OneHub shared) : IClassFixture<OneHub>, IAsyncLifetime
+public sealed class UnreadTests(GrainHost hub) : IClassFixture<GrainHost>, IAsyncLifetime
 {
-    private readonly TestHub hub = shared.Hub;
     private readonly OwnIds own = new();
     private GroupId eq;
     private MemberId davis, pacifica;

@@ -13,7 +13,7 @@ public sealed class EarlierVotesCheckTests
     public async Task A_new_election_learns_who_could_vote_in_the_one_that_was_lost()
     {
         await using var kept = await KeptDatabase.New("SQLite");
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
         var chair = await hub.Join("chair", "Mayor", "Ojai", Duty.None, (caucus, Role.Chair));
         var loser = await hub.Join("loser", "Mayor", "Lodi", Duty.None, (caucus, Role.Member));

@@ -15,7 +15,7 @@ public abstract class ElectionRaceContract(string database)
     {
         await using var kept = await KeptDatabase.New(database);
         var clock = new LaterClock();
-        await using (var hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock)))
+        await using (var hub = await GrainHost.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock)))
         {
             clock.Later = TimeSpan.FromDays(-3);
             var voters = await Open(hub, California.Day(clock.GetUtcNow()).AddDays(2));
@@ -37,7 +37,7 @@ public abstract class ElectionRaceContract(string database)
             Assert.Equal(["voter-a"], await Chairs(hub));
         }
 
-        await using var next = await TestHub.Start(kept.ConnectionString);
+        await using var next = await GrainHost.Start(kept.ConnectionString);
         using var patience = new CancellationTokenSource(Effort.Patience);
         while (await Chairs(next) is ["voter-a"])
             patience.Token.ThrowIfCancellationRequested();
@@ -48,7 +48,7 @@ public abstract class ElectionRaceContract(string database)
     public async Task Of_elections_that_are_planned_for_one_office_at_the_same_moment_only_one_goes_on()
     {
         await using var kept = await KeptDatabase.New(database);
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
         var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (caucus, Role.Chair));
         var friend = await hub.Join("friend", "Mayor", "Ojai", Duty.None, (caucus, Role.Member));
@@ -68,7 +68,7 @@ public abstract class ElectionRaceContract(string database)
             Task.WhenAll(elections.Select(to => hub.Dispatcher.Execute(by, to, new(id), command, TestContext.Current.CancellationToken)));
     }
 
-    private static async Task<ImmutableArray<MemberId>> Open(TestHub hub, DateOnly termBegins)
+    private static async Task<ImmutableArray<MemberId>> Open(GrainHost hub, DateOnly termBegins)
     {
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
         List<MemberId> voters = [];
@@ -88,17 +88,17 @@ public abstract class ElectionRaceContract(string database)
         return [.. voters];
     }
 
-    private static async Task<string[]> Chairs(TestHub hub)
+    private static async Task<string[]> Chairs(GrainHost hub)
     {
         await hub.CaughtUp();
         var roster = await hub.Services.GetRequiredService<GroupQueries>().Roster(new("caucus"));
         return [.. roster.Where(row => row.Role == Role.Chair).Select(row => row.Member.Value)];
     }
 
-    private static Task<Outcome> Send(TestHub hub, MemberId by, string id, ElectionCommand command) =>
+    private static Task<Outcome> Send(GrainHost hub, MemberId by, string id, ElectionCommand command) =>
         hub.Dispatcher.Execute(by, Officers, new(id), command, TestContext.Current.CancellationToken);
 
-    private static async Task Do(TestHub hub, MemberId by, string id, ElectionCommand command) =>
+    private static async Task Do(GrainHost hub, MemberId by, string id, ElectionCommand command) =>
         Assert.IsType<Outcome.Recorded>(await Send(hub, by, id, command));
 }
 

@@ -18,7 +18,7 @@ public sealed class ProofCheckTests : IAsyncLifetime
     private static readonly TestInspector[] Keys = [new(1), new(2), new(3)];
 
     private readonly List<MemberId> voters = [];
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -30,7 +30,7 @@ public sealed class ProofCheckTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: builder => FaultyStore.Break(builder));
+        hub = await GrainHost.Start(configure: builder => FaultyStore.Break(builder));
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
         foreach (var letter in "abcdef")
         {

@@ -11,7 +11,7 @@ public abstract class AttendanceIndexContract(string database)
     private static readonly GroupId Eq = new("eq");
     private static readonly MeetingId May = new("may"), June = new("june"), July = new("july"), August = new("august");
 
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId chair;
     private int sent;
 
@@ -23,7 +23,7 @@ public abstract class AttendanceIndexContract(string database)
     public async Task A_term_counts_the_meetings_held_while_each_member_had_the_seat_as_their_rolls_were_corrected()
     {
         await using var kept = await KeptDatabase.New(database);
-        await using (hub = await TestHub.Start(kept.ConnectionString))
+        await using (hub = await GrainHost.Start(kept.ConnectionString))
             await MeetOverTwoTerms();
 
         // The keeper rebuilds every index from the log and compares row by row.

@@ -23,7 +23,7 @@ public abstract class BallotRaceContract(string database)
     public async Task A_close_against_votes_freezes_one_set_every_time()
     {
         await using var kept = await KeptDatabase.New(database);
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var room = await OpenVote.InSession(hub, Electors);
         await using var follower = new Follower(hub, room.Meeting);
         Reader[] readers = [AtStore(hub, room.Meeting), AtGrain(hub, room.Meeting), new Reader(room.Meeting, _ => follower.Hear())];
@@ -105,13 +105,13 @@ public abstract class BallotRaceContract(string database)
     private static (int Yes, int No, int Abstain, int NotVoting, int Seats) Result(Dictionary<string, Choice> counted) =>
         (counted.Values.Count(choice => choice == Choice.Yes), counted.Values.Count(choice => choice == Choice.No), counted.Values.Count(choice => choice == Choice.Abstain), Electors - counted.Count, Electors);
 
-    private static Reader AtStore(TestHub hub, MeetingId meeting)
+    private static Reader AtStore(GrainHost hub, MeetingId meeting)
     {
         var (store, log) = (hub.Services.GetRequiredService<IEventStore>(), hub.Services.GetRequiredService<GrainLog>());
         return new Reader(meeting, async after => [.. (await store.ReadAfter(meeting.Stream, after, Cancel)).Select(stored => stored.Read<MeetingEvent>(log.Kinds))]);
     }
 
-    private static Reader AtGrain(TestHub hub, MeetingId meeting) =>
+    private static Reader AtGrain(GrainHost hub, MeetingId meeting) =>
         new(meeting, async after => (await hub.Grains.GetGrain<IMeetingGrain>(meeting.Value).ReadAfter(after)).Events);
 
     /// <summary>Reads the meeting on from where it is, and folds it.</summary>
@@ -136,7 +136,7 @@ public abstract class BallotRaceContract(string database)
     }
 
     /// <summary>Hears what a host is told of the meeting; what happened before it follows, it reads.</summary>
-    private sealed class Follower(TestHub hub, MeetingId meeting) : IFollower<MeetingEvent>, IAsyncDisposable
+    private sealed class Follower(GrainHost hub, MeetingId meeting) : IFollower<MeetingEvent>, IAsyncDisposable
     {
         private readonly Channel<ImmutableArray<Recorded<MeetingEvent>>> told = Channel.CreateUnbounded<ImmutableArray<Recorded<MeetingEvent>>>();
         private readonly IMeetingGrain grain = hub.Grains.GetGrain<IMeetingGrain>(meeting.Value);

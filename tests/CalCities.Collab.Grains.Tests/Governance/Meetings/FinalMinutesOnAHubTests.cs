@@ -10,7 +10,7 @@ public sealed class FinalMinutesOnAHubTests
     [Fact]
     public async Task Approval_stores_the_whole_text_once_with_the_names_of_those_who_never_checked_in()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var group = await hub.Found("eq", "Environmental Quality");
         var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (group, Role.Chair));
         var absent = await hub.Join("absent", "Mayor", "Ojai", Duty.None, (group, Role.Member));

@@ -15,7 +15,7 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
     private static readonly Place Hall = new("1400 K Street, Sacramento", "First floor", "https://video.example/eq", "", true);
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.AddDays(7).ToUnixTimeMilliseconds());
     private KeptDatabase kept = null!;
-    private TestHub? hub;
+    private GrainHost? hub;
     private MemberId chair, member, alternate, otherChair, clerk;
     private int sent;
 
@@ -24,7 +24,7 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         await hub.Found("eq", "Environmental Quality");
         await hub.Found("cs", "Community Services");
         chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
@@ -225,7 +225,7 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
         var findings = await kept.Keeper.Verify(Cancel);
         Assert.Equal((0, null), (findings.Faults, findings.FirstFault));
 
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         await hub.CaughtUp();
         Assert.Equal(listed, await All());
     }

@@ -21,7 +21,7 @@ public sealed class OddOrdersTests
     public async Task A_meeting_in_which_everyone_presses_everything_stays_whole_and_can_be_ended(int seed)
     {
         await using var kept = await KeptDatabase.New("SQLite");
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var room = await OpenVote.InSession(hub, Members);
         MemberId[] people = [.. room.Electors, room.Chair, room.Chair, room.Chair, room.Chair, new("clerk"), new("clerk"), new("nobody")];
         var chance = new Random(seed);
@@ -57,9 +57,9 @@ public sealed class OddOrdersTests
     }
 
     /// <summary>The log as it is read again from its beginning, by the rules and by the view.</summary>
-    private static async Task<MeetingView> Look(TestHub hub, OpenVote room) => (await Events(hub, room)).Aggregate(MeetingView.Blank(room.Meeting.Stream), MeetingView.Fold);
+    private static async Task<MeetingView> Look(GrainHost hub, OpenVote room) => (await Events(hub, room)).Aggregate(MeetingView.Blank(room.Meeting.Stream), MeetingView.Fold);
 
-    private static async Task<List<Recorded<MeetingEvent>>> Events(TestHub hub, OpenVote room)
+    private static async Task<List<Recorded<MeetingEvent>>> Events(GrainHost hub, OpenVote room)
     {
         var (grain, all) = (hub.Grains.GetGrain<IMeetingGrain>(room.Meeting.Value), new List<Recorded<MeetingEvent>>());
         for (var read = (await grain.ReadAfter(0)).Events; !read.IsEmpty; read = (await grain.ReadAfter(all.Count)).Events)

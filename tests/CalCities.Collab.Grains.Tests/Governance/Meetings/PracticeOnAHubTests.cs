@@ -19,7 +19,7 @@ public sealed class PracticeOnAHubTests : IDisposable
 
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-practice-");
     private MeetingId practice;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private int sent;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -29,7 +29,7 @@ public sealed class PracticeOnAHubTests : IDisposable
     [Fact]
     public async Task A_whole_practice_meeting_changes_no_list_and_no_other_stream_and_no_real_meeting_can_name_it()
     {
-        await using var started = hub = await TestHub.Start();
+        await using var started = hub = await GrainHost.Start();
         await Prepare();
         var before = await EverythingElse();
 
@@ -65,7 +65,7 @@ public sealed class PracticeOnAHubTests : IDisposable
     public async Task After_a_backup_and_a_restore_the_log_is_sound_and_the_played_members_go_on_by_themselves()
     {
         var (first, second, archive) = (Database("first.db"), Database("second.db"), Path.Combine(folder.FullName, "hub.zip"));
-        await using (hub = await TestHub.Start(first))
+        await using (hub = await GrainHost.Start(first))
         {
             await Prepare();
             await Start();
@@ -80,7 +80,7 @@ public sealed class PracticeOnAHubTests : IDisposable
         await Maintenance(first).BackUp(archive, Cancel);
         await Maintenance(second).Restore(archive, Cancel);
 
-        await using (hub = await TestHub.Start(second))
+        await using (hub = await GrainHost.Start(second))
         {
             using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
             patience.CancelAfter(Effort.Patience);

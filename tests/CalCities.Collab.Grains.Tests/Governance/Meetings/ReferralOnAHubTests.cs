@@ -16,7 +16,7 @@ public sealed class ReferralOnAHubTests : IAsyncLifetime
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
     private static readonly MotionWords NoWords = new(null, "", "");
     private static readonly Place Hall = new("1400 K Street", "", "", "", true);
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId chair, member, clerk;
     private int sent, votes;
 
@@ -24,7 +24,7 @@ public sealed class ReferralOnAHubTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
+        hub = await GrainHost.Start();
         await hub.Found("eq", "Environmental Quality");
         await hub.Found("ps", "Public Safety");
         chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));

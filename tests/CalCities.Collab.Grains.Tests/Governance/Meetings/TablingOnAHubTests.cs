@@ -11,13 +11,13 @@ public sealed class TablingOnAHubTests : IAsyncLifetime
     private static readonly GroupId Eq = new("eq");
     private static readonly MeetingId June = new("june"), July = new("july");
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId clerk;
     private int sent;
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
+        hub = await GrainHost.Start();
         await hub.Found("eq", "Environmental Quality");
         clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
     }

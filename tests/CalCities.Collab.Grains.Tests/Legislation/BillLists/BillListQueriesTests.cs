@@ -13,7 +13,7 @@ public sealed class BillListQueriesTests(PostgresFixture database) : IClassFixtu
     [Fact]
     public async Task A_person_finds_the_lists_that_they_have_and_the_bills_to_put_on_them()
     {
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         var (bill, eq) = (SomeBills.Number.Id, await hub.Found("eq", "Environmental Quality"));
         await hub.Dispatcher.Execute(new Actor.Program("test"), bill, new("observe"), new BillCommand.Observe(SomeBills.Observed), Cancel);
         var staff = new Viewer(await hub.Join("staff", "Staff", null, Duty.Staff), new("Staff", null, Duty.Staff, []));

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Analyses that come to a hub which has their bills already.</summary>
-public abstract class AnalysesImportContract(string database) : LaterExtractsHub(database)
+public abstract class AnalysesImportContract(string database) : LaterExtractSteps(database)
 {
     private const string Table = "BILL_ANALYSIS_TBL";
 

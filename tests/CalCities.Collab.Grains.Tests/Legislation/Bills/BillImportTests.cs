@@ -11,9 +11,9 @@ namespace CalCities.Collab.Bills;
 public abstract class BillImportContract : IAsyncLifetime
 {
     private readonly ExtractFolder folder = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
-    protected abstract Task<TestHub> Start();
+    protected abstract Task<GrainHost> Start();
 
     /// <summary>After the host has stopped.</summary>
     protected virtual ValueTask End() => ValueTask.CompletedTask;
@@ -163,7 +163,7 @@ public abstract class BillImportContract : IAsyncLifetime
     [SqliteFact]
     public async Task A_commands_id_is_that_of_its_content_and_what_the_list_has_already_never_reaches_a_bill()
     {
-        await using var other = await TestHub.Start(configure: DuringSession.SetClock);
+        await using var other = await GrainHost.Start(configure: DuringSession.SetClock);
 
         var here = await IdsOfImport(hub);
 
@@ -187,7 +187,7 @@ public abstract class BillImportContract : IAsyncLifetime
         bytes[bytes.AsSpan().IndexOf("Words of print 4."u8)] = (byte)'w';
         await File.WriteAllBytesAsync(zip, bytes, TestContext.Current.CancellationToken);
         Assert.Equal((4, 0, 0, 4, 0L, 0), Figures(await Import(zip)));
-        await using var other = await TestHub.Start();
+        await using var other = await GrainHost.Start();
         Assert.Contains("BILL_VERSION_TBL_4.lob is not what the zip says it holds.", (await BillImport.Of(other.Services).Run(zip)).NotAnExtract, StringComparison.Ordinal);
         Assert.Equal(0, await other.Services.GetRequiredService<IEventStore>().Head());
     }
@@ -283,7 +283,7 @@ public abstract class BillImportContract : IAsyncLifetime
     [SqliteFact]
     public async Task The_days_news_and_the_whole_session_leave_the_same_state()
     {
-        await using var other = await TestHub.Start(configure: DuringSession.SetClock);
+        await using var other = await GrainHost.Start(configure: DuringSession.SetClock);
         var whole = folder.WithTexts().Zip();
         await Import(whole);
         await BillImport.Of(other.Services).Run(whole);
@@ -314,7 +314,7 @@ public abstract class BillImportContract : IAsyncLifetime
     public async Task Only_what_holds_the_whole_session_as_it_is_now_says_by_silence()
     {
         var part = new NotingPart();
-        await using var other = await TestHub.Start(configure: builder => builder.Services.AddSingleton<IExtractPart>(part));
+        await using var other = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<IExtractPart>(part));
         Task<ImportResult> Run() => BillImport.Of(other.Services).Run(folder.Path);
 
         await Run();
@@ -335,7 +335,7 @@ public abstract class BillImportContract : IAsyncLifetime
     }
 
     /// <summary>The ids of the commands that an import sends, in order of their text.</summary>
-    private async Task<string[]> IdsOfImport(TestHub into)
+    private async Task<string[]> IdsOfImport(GrainHost into)
     {
         var dispatcher = new RecordingDispatcher(into.Dispatcher);
         await new BillImport(into.Services, dispatcher, ExtractLimits.Default)
@@ -420,13 +420,13 @@ public abstract class BillImportContract : IAsyncLifetime
     private Task<ImportResult> Import(string? path = null) => BillImport.Of(hub.Services).Run(path ?? folder.Path);
 
     /// <summary>All that is known of a bill but since when.</summary>
-    private async Task<string> View(string bill, TestHub? at = null)
+    private async Task<string> View(string bill, GrainHost? at = null)
     {
         var view = await Of(bill, at);
         return System.Text.Json.JsonSerializer.Serialize(view with { KnownSince = view.KnownSince.ToImmutableSortedDictionary(known => known.Key, _ => default(DateTimeOffset)) }, Kinds.Json);
     }
 
-    private async Task<BillView> Of(string bill, TestHub? at = null)
+    private async Task<BillView> Of(string bill, GrainHost? at = null)
     {
         var stream = new BillId(bill).Stream;
         var page = await (at ?? hub).Grains.GetGrain<IStreamGrain<BillEvent>>(GrainId.Create(stream.Type, stream.Key)).ReadAfter(0);
@@ -507,7 +507,7 @@ internal sealed class RecordingDispatcher(ICommandDispatcher dispatcher) : IComm
 
 public sealed class SqliteBillImportTests : BillImportContract
 {
-    protected override Task<TestHub> Start() => TestHub.Start(configure: DuringSession.SetClock);
+    protected override Task<GrainHost> Start() => GrainHost.Start(configure: DuringSession.SetClock);
 }
 
 /// <summary>Imports take turns in the whole cluster.</summary>
@@ -519,7 +519,7 @@ public sealed class ImportGrainTests
     public async Task One_import_at_a_time_has_the_turn_until_it_ends_or_is_not_heard_of()
     {
         var clock = new LaterClock();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
 
         Assert.Null(await turns.Begin("a", "first.zip"));
@@ -542,7 +542,7 @@ public sealed class ImportGrainTests
     [Fact]
     public async Task What_is_tried_again_and_again_pushes_out_nothing_that_came_in()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
         var (came, refused) = (new ImportResult(1, 1, 0, 0, 9, 0, 1, []), new ImportResult(0, 0, 0, 0, 0, 0, 0, [], "It could not be downloaded."));
 
@@ -558,7 +558,7 @@ public sealed class ImportGrainTests
     public async Task An_import_whose_word_is_lost_once_tells_of_itself_again()
     {
         var part = new HeardTheSecondTime();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(new HurriedClock()).AddSingleton<IExtractPart>(part).AddSingleton<IIncomingGrainCallFilter>(part));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(new HurriedClock()).AddSingleton<IExtractPart>(part).AddSingleton<IIncomingGrainCallFilter>(part));
 
         Assert.Equal(4, (await BillImport.Of(hub.Services).Run(ExtractFolder.Original)).New);
     }
@@ -566,7 +566,7 @@ public sealed class ImportGrainTests
     [Fact]
     public async Task Each_hours_check_is_claimed_once_until_the_day_needs_no_more()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
 
         Assert.True(await turns.Claim("2026-12-17", 0));

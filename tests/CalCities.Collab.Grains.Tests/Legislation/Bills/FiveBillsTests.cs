@@ -13,7 +13,7 @@ public sealed class FiveBillsTests
         var folder = Repository.Shared("cases", "bills");
         Assert.SkipWhen(folder is null, "../shared/cases is absent.");
         var fall = new LaterClock { Later = California.At(new(2027, 10, 1), new(12, 0)) - TestClock.Now };
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(fall));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(fall));
 
         await BillImport.Of(hub.Services).Run(Path.Combine(folder, "five-bills.zip"));
 

@@ -19,7 +19,7 @@ public abstract class LegislativeYearContract : IAsyncLifetime
     private static readonly BillId Trees = new("202520260AB9001"), Resolution = new("202520260ACR9003");
     private static readonly BillReviewId Review = new("20252026");
 
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId staff;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -149,7 +149,7 @@ public abstract class LegislativeYearContract : IAsyncLifetime
         Assert.Equal(["Changes Government Code 65852.2"], found.Why[area].Values);
     }
 
-    protected abstract Task<TestHub> Start();
+    protected abstract Task<GrainHost> Start();
 
     protected virtual ValueTask End() => ValueTask.CompletedTask;
 
@@ -178,17 +178,17 @@ public abstract class LegislativeYearContract : IAsyncLifetime
 
 public sealed class LegislativeYearTests : LegislativeYearContract
 {
-    protected override Task<TestHub> Start() => TestHub.Start(configure: DuringSession.SetClock);
+    protected override Task<GrainHost> Start() => GrainHost.Start(configure: DuringSession.SetClock);
 }
 
 public sealed class PostgresLegislativeYearTests : LegislativeYearContract
 {
     private readonly PostgresFixture database = new();
 
-    protected override async Task<TestHub> Start()
+    protected override async Task<GrainHost> Start()
     {
         await database.InitializeAsync();
-        return await TestHub.Start(database.ConnectionString, DuringSession.SetClock, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+        return await GrainHost.Start(database.ConnectionString, DuringSession.SetClock, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
     }
 
     protected override ValueTask End() => database.DisposeAsync();

@@ -6,11 +6,11 @@ public sealed class PostgresBillImportTests : BillImportContract
 {
     private readonly PostgresFixture database = new();
 
-    protected override async Task<TestHub> Start()
+    protected override async Task<GrainHost> Start()
     {
         await database.InitializeAsync();
         var port = Ports.Reserve();
-        return await TestHub.Start(database.ConnectionString, DuringSession.SetClock, ("Cluster:SiloPort", $"{port}"));
+        return await GrainHost.Start(database.ConnectionString, DuringSession.SetClock, ("Cluster:SiloPort", $"{port}"));
     }
 
     protected override ValueTask End() => database.DisposeAsync();

@@ -20,7 +20,7 @@ public abstract class RenumberingContract(string database) : IAsyncLifetime
     private static readonly BodyMotion Motion = new(GroupId.Board, "Board", GroupPower.Decides, new("june"), 1, 1, 1);
 
     private KeptDatabase kept = null!;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private GroupId eq;
     private MemberId staff, davis;
     private int sent;
@@ -32,7 +32,7 @@ public abstract class RenumberingContract(string database) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         eq = await hub.Found("eq", "Environmental Quality");
         staff = await hub.Join("staff", "Staff", null, Duty.Staff);
         davis = await hub.Join("davis", "Mayor", "Davis", seats: (eq, Role.Chair));

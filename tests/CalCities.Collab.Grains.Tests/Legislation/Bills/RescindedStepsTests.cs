@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Rows of a history that the Legislature marks as rescinded.</summary>
-public abstract class RescindedStepsContract(string database) : LaterExtractsHub(database)
+public abstract class RescindedStepsContract(string database) : LaterExtractSteps(database)
 {
     private const string Set = "Set for hearing October 7.", Died = "Died pursuant to Joint Rule 56.";
 

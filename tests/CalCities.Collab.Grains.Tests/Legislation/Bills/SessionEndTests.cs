@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Bills;
 
 /// <summary>What becomes of imported bills after November 30, 2026.</summary>
-public abstract class SessionEndContract(string database) : LaterExtractsHub(database)
+public abstract class SessionEndContract(string database) : LaterExtractSteps(database)
 {
     private static readonly BillId Resolution = new("202520260ACR9003"), Law = new("202520260SB9002");
 

@@ -4,7 +4,7 @@ using CalCities.Collab.Bills;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>Values of the bills' tables that the importer doesn't know.</summary>
-public sealed class UnknownValuesTests() : LaterExtractsHub("SQLite")
+public sealed class UnknownValuesTests() : LaterExtractSteps("SQLite")
 {
     [Fact]
     public async Task A_step_of_unknown_status_is_listed_and_its_bill_stays_as_it_was()

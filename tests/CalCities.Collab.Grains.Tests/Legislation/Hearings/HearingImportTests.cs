@@ -19,13 +19,13 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
     private readonly ExtractFolder folder = new();
     private KeptDatabase kept = null!;
-    private TestHub? hub;
+    private GrainHost? hub;
 
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
         var clock = new LaterClock { Later = California.At(Today, new(12, 0)) - TestClock.Now };
-        hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        hub = await GrainHost.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
     }
 
     public async ValueTask DisposeAsync()

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>The room of a hearing, which real agenda rows have in their first line of remarks.</summary>
-public sealed class HearingRoomTests() : LaterExtractsHub("SQLite")
+public sealed class HearingRoomTests() : LaterExtractSteps("SQLite")
 {
     private static readonly HearingId Hearing = new("CX15-2026-10-07");
 

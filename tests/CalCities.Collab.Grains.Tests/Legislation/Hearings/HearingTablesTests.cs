@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>The floor file, the floor's agenda, and the Legislature's own hearing rows.</summary>
-public sealed class HearingTablesTests() : LaterExtractsHub("SQLite")
+public sealed class HearingTablesTests() : LaterExtractSteps("SQLite")
 {
     private const string Day = "2026-10-07", PastDay = "2025-05-01";
 

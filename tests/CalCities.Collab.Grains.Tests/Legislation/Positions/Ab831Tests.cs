@@ -22,7 +22,7 @@ public sealed class Ab831Tests
         }
 
         using var earlyBill = OnlyAb831(early);
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var staff = await hub.Join("staff", "Legislative staff", null, Duty.Staff);
         await BillImport.Of(hub.Services).Run(earlyBill.Path);
         Assert.IsType<Outcome.Recorded>(await Send(new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Watch, "", ""), "Existing policy on gaming compacts")));

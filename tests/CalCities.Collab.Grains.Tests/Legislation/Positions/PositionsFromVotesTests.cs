@@ -21,14 +21,14 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
     private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
     private static readonly MotionWords Support = new(Position.Support, "", "Meet with the author.");
     private KeptDatabase kept = null!;
-    private TestHub? hub;
+    private GrainHost? hub;
     private MemberId clerk, chair, member, third, president, director, another;
     private int sent;
 
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         await hub.Found("eq", "Environmental Quality");
         await hub.Found("board", "Board of Directors", GroupKind.Board);
         Assert.IsType<Outcome.Recorded>(await hub.Dispatcher.Execute(new Actor.Program("import"), Bill, new("observe"), new BillCommand.Observe(SomeBills.Observed)));
@@ -193,7 +193,7 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
     private async Task Restart()
     {
         await hub!.DisposeAsync();
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         await hub.CaughtUp();
     }
 

@@ -53,7 +53,7 @@ public sealed class AccountBookTests
     public async Task A_corrected_address_has_not_been_invited(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         var (book, directory) = (hub.Services.GetRequiredService<IAccountBook>(), hub.Services.GetRequiredService<AccountDirectory>());
         await book.Save([(One, "mayor@dvais.example"), (Two, "clerk@davis.example")], Ending);
         await directory.NoteInvited(One, TestClock.Now);
@@ -100,7 +100,7 @@ public sealed class AccountBookTests
     [Fact]
     public async Task Members_whom_an_earlier_release_named_by_a_plain_hash_keep_their_ids_when_their_address_returns()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var book = hub.Services.GetRequiredService<IAccountBook>();
         string[] plainIds = ["m-bc3dc627fde099dd5c1a", "m-1ea545c880a9fe12ab67"];
         foreach (var (others, stored) in plainIds.Index())

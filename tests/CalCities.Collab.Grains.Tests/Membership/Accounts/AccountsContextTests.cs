@@ -18,7 +18,7 @@ public sealed class AccountsContextTests
     public async Task Every_table_and_column_that_Identity_asks_for_is_there_with_its_type_and_no_other(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await using var scope = hub.Services.CreateAsyncScope();
         var model = scope.ServiceProvider.GetRequiredService<AccountsContext>().GetService<IDesignTimeModel>().Model.GetRelationalModel();
 
@@ -48,7 +48,7 @@ public sealed class AccountsContextTests
     public async Task Sign_ons_and_passkeys_are_kept_found_and_removed_and_go_with_their_account(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         var passkey = new UserPasskeyInfo([1, 2, 255], [4, 5], DateTimeOffset.UnixEpoch, 7, ["internal"], true, true, false, [6], [7]) { Name = "Phone" };
         await In(hub, async manager =>
         {
@@ -118,7 +118,7 @@ public sealed class AccountsContextTests
     [Fact]
     public async Task On_SQLite_the_context_writes_by_the_logs_writer_and_by_nothing_else()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         await using var scope = hub.Services.CreateAsyncScope();
         var manager = scope.ServiceProvider.GetRequiredService<UserManager<Account>>();
         var log = hub.Services.GetRequiredService<IHubDatabase>();
@@ -138,7 +138,7 @@ public sealed class AccountsContextTests
     [Fact]
     public async Task A_save_that_fails_leaves_the_context_and_the_log_their_connections()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         await In(hub, async manager =>
         {
             Assert.True((await manager.CreateAsync(new Account { Id = "m1", Email = "clerk@davis.example" })).Succeeded);
@@ -149,7 +149,7 @@ public sealed class AccountsContextTests
         await hub.Found("eq", "Environmental Quality");
     }
 
-    private static async Task In(TestHub hub, Func<UserManager<Account>, Task> work)
+    private static async Task In(GrainHost hub, Func<UserManager<Account>, Task> work)
     {
         await using var scope = hub.Services.CreateAsyncScope();
         await work(scope.ServiceProvider.GetRequiredService<UserManager<Account>>());

@@ -4,11 +4,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Accounts;
 
-public sealed class EntriesTests(OneHub shared) : IClassFixture<OneHub>
+public sealed class EntriesTests(GrainHost hub) : IClassFixture<GrainHost>
 {
     private static readonly DateTimeOffset Noon = new(2026, 11, 23, 12, 0, 0, TimeSpan.Zero);
-
-    private readonly TestHub hub = shared.Hub;
 
     [Theory]
     [InlineData(EntryKind.Mail, 30)]
@@ -94,7 +92,7 @@ public sealed class EntriesTests(OneHub shared) : IClassFixture<OneHub>
         var folder = Directory.CreateTempSubdirectory("collab-entries-");
         var connection = $"Data Source={Path.Combine(folder.FullName, "collab.db")}";
         IssuedEntry issued;
-        await using (var before = await TestHub.Start(connection))
+        await using (var before = await GrainHost.Start(connection))
         {
             var grain = before.Grains.GetGrain<IEntryGrain>("m1");
             issued = (await grain.Issue(EntryKind.Mail, "m1"))!;
@@ -103,7 +101,7 @@ public sealed class EntriesTests(OneHub shared) : IClassFixture<OneHub>
             Assert.Equal(19, answers.Count(answer => answer.State == EntryState.Used));
         }
 
-        await using (var after = await TestHub.Start(connection))
+        await using (var after = await GrainHost.Start(connection))
             Assert.Equal(EntryState.Used, (await after.Grains.GetGrain<IEntryGrain>("m1").Use(issued.Secret)).State);
         folder.Delete(recursive: true);
     }
@@ -124,7 +122,7 @@ public sealed class EntriesTests(OneHub shared) : IClassFixture<OneHub>
     public async Task A_passkeys_challenge_is_good_for_five_minutes()
     {
         var clock = new LaterClock();
-        await using var later = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var later = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         var (prompt, late) = (later.Grains.GetGrain<IChallengeGrain>("c1"), later.Grains.GetGrain<IChallengeGrain>("c2"));
         await prompt.Save("", "state");
         await late.Save("", "state");

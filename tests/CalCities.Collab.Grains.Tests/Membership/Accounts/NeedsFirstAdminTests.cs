@@ -11,7 +11,7 @@ public sealed class NeedsFirstAdminTests
     public async Task A_hub_needs_a_first_admin_until_an_admin_has_an_account_and_not_again_while_its_lists_are_made_anew()
     {
         await using var database = await KeptDatabase.New("SQLite");
-        await using (var hub = await TestHub.Start(database.ConnectionString))
+        await using (var hub = await GrainHost.Start(database.ConnectionString))
         {
             var book = hub.Services.GetRequiredService<IAccountBook>();
             await book.Save([(await hub.Join("clerk", "City Clerk", "Davis"), "clerk@davis.example")]);
@@ -24,7 +24,7 @@ public sealed class NeedsFirstAdminTests
         await using (var connection = await database.Connect())
             await connection.ExecuteAsync("delete from checkpoints where name like 'index:%'; delete from members_list");
         var listing = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var restored = await TestHub.Start(
+        await using var restored = await GrainHost.Start(
             database.ConnectionString, builder => FaultyStore.Break(builder, store => store.AfterPage = () => listing.Task));
 
         var needs = Needs(restored);
@@ -36,6 +36,6 @@ public sealed class NeedsFirstAdminTests
         Assert.Equal(new Lag(0, null), await restored.Services.GetRequiredService<LagQueries>().After(2));
     }
 
-    private static Task<bool> Needs(TestHub hub) =>
+    private static Task<bool> Needs(GrainHost hub) =>
         hub.Services.GetRequiredService<AccountDirectory>().NeedsFirstAdmin(TestContext.Current.CancellationToken);
 }

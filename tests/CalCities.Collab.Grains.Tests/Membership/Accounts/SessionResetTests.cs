@@ -11,7 +11,7 @@ public sealed class SessionResetTests
     {
         await using var database = await KeptDatabase.New("SQLite");
         string revoked;
-        await using (var hub = await TestHub.Start(database.ConnectionString))
+        await using (var hub = await GrainHost.Start(database.ConnectionString))
         {
             var access = hub.Grains.GetGrain<IAccessGrain>((await hub.Join("mayor", "Mayor", "Davis")).Value);
             revoked = await access.LinkStamp();
@@ -27,7 +27,7 @@ public sealed class SessionResetTests
 
         async Task<string> StampAfterAStart()
         {
-            await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.AddSessionReset());
+            await using var hub = await GrainHost.Start(database.ConnectionString, builder => builder.AddSessionReset());
             return await hub.Grains.GetGrain<IAccessGrain>("mayor").LinkStamp();
         }
     }

@@ -14,13 +14,13 @@ public sealed class SessionsInMeetingsTests : IAsyncLifetime
     private static readonly GroupId Eq = new("eq");
     private static readonly MeetingId June = new("june");
     private readonly LaterClock clock = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private MemberId chair, member;
     private int sent;
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: builder => builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock)));
+        hub = await GrainHost.Start(configure: builder => builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock)));
         await hub.Found("eq", "Environmental Quality");
         chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         member = await hub.Join("member", "Mayor", "Ojai", Duty.None, (Eq, Role.Member));

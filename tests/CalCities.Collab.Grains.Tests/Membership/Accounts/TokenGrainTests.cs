@@ -7,16 +7,16 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Accounts;
 
-public sealed class TokenGrainTests(OneHub shared) : IClassFixture<OneHub>
+public sealed class TokenGrainTests(GrainHost shared) : IClassFixture<GrainHost>
 {
     private readonly string chair = new OwnIds()["eq-chair"];
-    private TestHub hub = shared.Hub;
+    private GrainHost hub = shared;
 
     [Fact]
     public async Task A_token_ends_by_itself_on_its_day()
     {
         var clock = new LaterClock();
-        await using var later = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var later = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         hub = later;
         var token = await Make("Minutes", mayWrite: true);
         var credential = await Admit(token);

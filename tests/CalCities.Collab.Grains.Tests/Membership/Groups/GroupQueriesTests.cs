@@ -8,13 +8,13 @@ public abstract class GroupQueriesContract : IAsyncLifetime
 {
     private static readonly Appointer Valley = new("sacramento-valley");
 
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     protected abstract string? ConnectionString { get; }
 
     private GroupQueries Queries => hub.Services.GetRequiredService<GroupQueries>();
 
-    public virtual async ValueTask InitializeAsync() => hub = await TestHub.Start(ConnectionString);
+    public virtual async ValueTask InitializeAsync() => hub = await GrainHost.Start(ConnectionString);
 
     public virtual async ValueTask DisposeAsync()
     {

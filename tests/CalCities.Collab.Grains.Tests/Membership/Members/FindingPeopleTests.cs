@@ -23,7 +23,7 @@ public sealed class FindingPeopleTests
     public async Task Directory_mentions_and_accounts_find_a_name_however_it_is_typed(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         foreach (var (number, (name, typings)) in Spellings.Index())
         {
             var member = await hub.Join($"m-{number}", "Mayor", "San Jose");
@@ -46,7 +46,7 @@ public sealed class FindingPeopleTests
     public async Task Everyone_is_read_again_only_after_a_member_has_changed(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         var members = hub.Services.GetRequiredService<MemberQueries>();
         var davis = await hub.Join("davis", "Mayor", "Davis");
         var first = await members.Everyone(TestContext.Current.CancellationToken);

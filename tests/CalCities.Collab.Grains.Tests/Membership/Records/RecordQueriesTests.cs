@@ -13,11 +13,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Records;
 
 /// <summary>The lists behind records, the audit and programs, on both databases.</summary>
-public abstract class RecordQueriesContract(SharedHub shared) : IAsyncLifetime
+public abstract class RecordQueriesContract(ContractFixture shared) : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq");
     private KeptDatabase? kept;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     public async ValueTask InitializeAsync() => hub = await shared.Started(Fill);
 
@@ -25,12 +25,12 @@ public abstract class RecordQueriesContract(SharedHub shared) : IAsyncLifetime
     private async Task UseOwnHub()
     {
         var database = await KeptDatabase.New(shared.Kind);
-        var own = await TestHub.Start(database.ConnectionString);
+        var own = await GrainHost.Start(database.ConnectionString);
         kept = database;
         await Fill(own);
     }
 
-    private async Task Fill(TestHub empty)
+    private async Task Fill(GrainHost empty)
     {
         hub = empty;
         await hub.Found("eq", "Environmental Quality");
@@ -186,6 +186,8 @@ public abstract class RecordQueriesContract(SharedHub shared) : IAsyncLifetime
         Assert.IsType<Outcome.Recorded>(await hub.Dispatcher.Execute(new MemberId(member), to, new($"act-{made++}"), command, Cancel));
 }
 
-public sealed class SqliteRecordQueriesTests(SharedSqliteHub shared) : RecordQueriesContract(shared), IClassFixture<SharedSqliteHub>;
+public sealed class SqliteRecordQueriesTests(SqliteContractFixture shared)
+    : RecordQueriesContract(shared), IClassFixture<SqliteContractFixture>;
 
-public sealed class PostgresRecordQueriesTests(SharedPostgresHub shared) : RecordQueriesContract(shared), IClassFixture<SharedPostgresHub>;
+public sealed class PostgresRecordQueriesTests(PostgresContractFixture shared)
+    : RecordQueriesContract(shared), IClassFixture<PostgresContractFixture>;

@@ -32,7 +32,7 @@ public sealed class BackupRoomTests : IDisposable
     [InlineData(new[] { 1, 2, 3 }, new[] { 3 })]
     public async Task Without_room_expired_backups_go_except_the_last_and_the_failure_says_what_would_work(int[] days, int[] kept)
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         foreach (var name in days.Select(NameOf).Append($"{NameOf(9)}.{Guid.NewGuid():N}.part"))
             await File.WriteAllTextAsync(Path.Combine(folder, name), "", Cancel);
 
@@ -46,7 +46,7 @@ public sealed class BackupRoomTests : IDisposable
     [Fact]
     public async Task The_last_backup_that_was_read_back_stays_beside_a_newer_one_that_was_not()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         await BackUp(hub, keptFree: 0);
         var good = Files.Single();
         await File.WriteAllTextAsync(Path.Combine(folder, NameOf(11)), "", Cancel);
@@ -64,7 +64,7 @@ public sealed class BackupRoomTests : IDisposable
         Assert.SkipUnless(await Runs("mount", "-t", "tmpfs", "-o", "size=32m", "tmpfs", folder), "Mounting a disk needs root.");
         try
         {
-            await using var hub = await TestHub.Start();
+            await using var hub = await GrainHost.Start();
             var incompressible = RandomNumberGenerator.GetBytes(4 * Megabyte);
             await hub.Services.GetRequiredService<FileStore>().Save(AnalysisFiles.Kind, incompressible, Cancel);
             await File.WriteAllBytesAsync(Path.Combine(folder, NameOf(8)), new byte[16 * Megabyte], Cancel);
@@ -86,7 +86,7 @@ public sealed class BackupRoomTests : IDisposable
     private static string NameOf(int day) => FormattableString.Invariant($"collab-daily-2027-01-{day:00}-120000.backup");
 
     /// <summary>Returns what the audit says of it.</summary>
-    private async Task<AuditEntry> BackUp(TestHub hub, long keptFree)
+    private async Task<AuditEntry> BackUp(GrainHost hub, long keptFree)
     {
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         var entries = new AuditQueries(database);

@@ -45,7 +45,7 @@ public sealed class BackupScheduleTests : IDisposable
     {
         await using var database = await KeptDatabase.New(kind);
         long acknowledged;
-        await using (var hub = await TestHub.Start(database.ConnectionString))
+        await using (var hub = await GrainHost.Start(database.ConnectionString))
         {
             var clerk = await hub.Join("clerk", "City Clerk", "Davis");
             await hub.Services.GetRequiredService<IAccountBook>().Save([(clerk, "clerk@davis.example")]);
@@ -69,7 +69,7 @@ public sealed class BackupScheduleTests : IDisposable
     [Fact]
     public async Task Both_files_of_SQLite_are_read_as_they_were_when_the_backup_began()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var setting = hub.Services.GetRequiredService<HubDatabaseSetting>();
         await using var whole = await WholeDatabase.Read(setting, Ending);
 
@@ -85,7 +85,7 @@ public sealed class BackupScheduleTests : IDisposable
     [Fact]
     public async Task One_is_made_each_day_a_missed_one_at_once_and_of_its_own_files_alone_the_oldest_go()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         string[] others =
             ["before-upgrade.backup", "collab-daily-2020-01-01-023000.backup.copy", "my-collab-daily-2020-01-01-023000.backup"];
         Directory.CreateDirectory(Backups);
@@ -122,7 +122,7 @@ public sealed class BackupScheduleTests : IDisposable
     [Fact]
     public async Task One_that_fails_is_noted_deletes_nothing_and_is_tried_again_after_an_hour()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         string[] old =
             ["collab-daily-2027-01-07-023000.backup", "collab-daily-2027-01-08-023000.backup", "collab-daily-2027-01-09-023000.backup"];
         Directory.CreateDirectory(Path.Combine(Backups, "collab-daily-2027-01-10-120000.backup"));
@@ -144,8 +144,8 @@ public sealed class BackupScheduleTests : IDisposable
     [Fact]
     public async Task A_changed_folder_is_tried_at_the_start_and_once()
     {
-        await using var hub = await TestHub.Start();
-        var (belowAFile, other) = (Path.Combine(typeof(TestHub).Assembly.Location, "backups"), Path.Combine(folder, "other"));
+        await using var hub = await GrainHost.Start();
+        var (belowAFile, other) = (Path.Combine(typeof(GrainHost).Assembly.Location, "backups"), Path.Combine(folder, "other"));
 
         foreach (var place in new[] { Backups, belowAFile, Backups, other, other })
         {
@@ -163,7 +163,7 @@ public sealed class BackupScheduleTests : IDisposable
     public async Task A_backup_that_cannot_be_written_names_the_user_and_the_file_that_was_asked_for()
     {
         await using var database = await KeptDatabase.New("SQLite");
-        await (await TestHub.Start(database.ConnectionString)).DisposeAsync();
+        await (await GrainHost.Start(database.ConnectionString)).DisposeAsync();
         var file = Path.Combine(folder, "missing", "hub.backup");
 
         var refused = await Assert.ThrowsAsync<ArchiveException>(() => database.Keeper.BackUp(file, Ending));
@@ -177,7 +177,7 @@ public sealed class BackupScheduleTests : IDisposable
     public async Task One_follows_each_occasion_also_over_a_restart_and_only_the_latest_of_those_stay(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await Schedule(hub).Look(Ending);
 
         foreach (var number in Enumerable.Range(1, BackupFolder.ExtrasKept + 1))
@@ -200,7 +200,7 @@ public sealed class BackupScheduleTests : IDisposable
     {
         Needs.Unix("shell scripts");
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         var (program, elsewhere) = (Path.Combine(folder, "copy"), Path.Combine(folder, "elsewhere"));
         // Written by another process: a file that this one has had open for writing may still be too busy to run.
         using var write = System.Diagnostics.Process.Start(
@@ -231,7 +231,7 @@ public sealed class BackupScheduleTests : IDisposable
         Assert.Equal(made, await recovery.Copied());
     }
 
-    private BackupSchedule Schedule(TestHub hub, string? place = null)
+    private BackupSchedule Schedule(GrainHost hub, string? place = null)
     {
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         return new(hub.Services.GetRequiredService<HubDatabaseSetting>(), database, new Audit(database, clock), new AuditQueries(database),
@@ -239,7 +239,7 @@ public sealed class BackupScheduleTests : IDisposable
             Options.Create(new BackupSettings { Folder = place ?? Backups, Keep = 2 }), clock, NullLogger<BackupSchedule>.Instance);
     }
 
-    private static async Task<string[]> Noted(TestHub hub) =>
+    private static async Task<string[]> Noted(GrainHost hub) =>
         [.. (await hub.Services.GetRequiredService<AuditQueries>().Before(null, BackupSchedule.Actor)).Select(entry => entry.Action)];
 
     private static DateTimeOffset Instant(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture).ToUniversalTime();

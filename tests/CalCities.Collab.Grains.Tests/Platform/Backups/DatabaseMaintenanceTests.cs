@@ -15,8 +15,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>A hub whose members have debated a bill, stopped; and its archive.</summary>
-public abstract class StoppedHub(string kind) : IAsyncLifetime
+/// <summary>The database of a stopped hub whose members have debated a bill, and its archive.</summary>
+public abstract class ArchivedDebate(string kind) : IAsyncLifetime
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-archive-");
 
@@ -41,7 +41,7 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
         if (kind == "PostgreSQL" && !Needs.HasPostgres)
             return;
         Database = await KeptDatabase.Bare(kind);
-        await using (var hub = await TestHub.Start(Database.ConnectionString))
+        await using (var hub = await GrainHost.Start(Database.ConnectionString))
             await Debate(hub);
         Findings = await Database.Keeper.Verify();
         Rows = await Database.Rows();
@@ -56,7 +56,7 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
         folder.Delete(recursive: true);
     }
 
-    private static async Task Debate(TestHub hub)
+    private static async Task Debate(GrainHost hub)
     {
         var eq = await hub.Found("eq", "Environmental Quality");
         var chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair));
@@ -90,12 +90,12 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
     }
 }
 
-public sealed class StoppedSqliteHub() : StoppedHub("SQLite");
+public sealed class ArchivedOnSqlite() : ArchivedDebate("SQLite");
 
-public sealed class StoppedPostgresHub() : StoppedHub("PostgreSQL");
+public sealed class ArchivedOnPostgres() : ArchivedDebate("PostgreSQL");
 
 /// <summary>Checking, backing up and restoring, from a database of the subclass's kind.</summary>
-public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
+public abstract class DatabaseMaintenanceContract(ArchivedDebate stopped)
 {
     protected static CancellationToken Ending => TestContext.Current.CancellationToken;
 
@@ -123,13 +123,14 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
         Assert.Equal(stopped.Rows, await other.Rows());
         Assert.All(await other.Rows(), table => Assert.NotEmpty(table.Value));
         Assert.Equal(stopped.Findings with { Lists = 0, Seconds = 0 }, await other.Keeper.Verify(Ending) with { Seconds = 0 });
-        await using (var hub = await TestHub.Start(other.ConnectionString))
+        await using (var hub = await GrainHost.Start(other.ConnectionString))
         {
             await hub.CaughtUp();
             Assert.Equal([("bins", 2)], from row in (await hub.Services.GetRequiredService<ThreadQueries>().Of(new GroupId("eq"))).Rows select (row.Thread.Value, row.Posts));
             Assert.Equal(new MemberId("eq-chair"), (await hub.Services.GetRequiredService<IAccountBook>().MembersOf(["mayor@davis.example"], Ending))["mayor@davis.example"]);
-            var hash = Convert.ToHexStringLower(SHA256.HashData(StoppedHub.File));
-            Assert.Equal(StoppedHub.File, await hub.Services.GetRequiredService<FileStore>().Read(StoppedHub.FileKind, hash, Ending));
+            var hash = Convert.ToHexStringLower(SHA256.HashData(ArchivedDebate.File));
+            var files = hub.Services.GetRequiredService<FileStore>();
+            Assert.Equal(ArchivedDebate.File, await files.Read(ArchivedDebate.FileKind, hash, Ending));
             await using var accounts = hub.Services.CreateAsyncScope();
             Assert.Equal("A “phone”", (await accounts.ServiceProvider.GetRequiredService<UserManager<Account>>().GetPasskeysAsync(new Account { Id = "eq-chair" })).Single().Name);
             Assert.Equal("Not sent yet", (await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("thread/bins"))?.Text);
@@ -193,7 +194,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     {
         await using var other = await KeptDatabase.Bare(stopped.Kind);
         await other.Keeper.Restore(stopped.Archive, Ending);
-        await using (var hub = await TestHub.Start(other.ConnectionString))
+        await using (var hub = await GrainHost.Start(other.ConnectionString))
             await hub.CaughtUp();
 
         await other.Tamper("update events set body = replace(body, 'Noted', 'Never') where stream = 'thread/bins' and version = 3");
@@ -263,7 +264,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     public async Task A_database_that_has_a_log_already_stays_as_it_is()
     {
         await using var other = await KeptDatabase.Bare(stopped.Kind);
-        await using (var hub = await TestHub.Start(other.ConnectionString))
+        await using (var hub = await GrainHost.Start(other.ConnectionString))
             await hub.Found("cs", "Community Services");
         var before = await other.Rows();
 
@@ -349,7 +350,8 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     }
 }
 
-public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) : DatabaseMaintenanceContract(stopped), IClassFixture<StoppedSqliteHub>
+public sealed class DatabaseMaintenanceOnSqliteTests(ArchivedOnSqlite stopped)
+    : DatabaseMaintenanceContract(stopped), IClassFixture<ArchivedOnSqlite>
 {
     [Fact]
     public async Task A_command_that_is_known_otherwise_than_its_event_says_is_named()
@@ -388,18 +390,18 @@ public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) :
         var nothing = await Assert.ThrowsAsync<HubDatabaseException>(() => other.Keeper.Verify(Ending));
         Assert.StartsWith("There is no database ", nothing.Message, StringComparison.Ordinal);
         Assert.True(await other.IsUntouched());
-        await using var hub = await TestHub.Start(other.ConnectionString);
+        await using var hub = await GrainHost.Start(other.ConnectionString);
 
         var refused = await Assert.ThrowsAsync<HubDatabaseException>(() => other.Keeper.Restore(stopped.Archive, Ending));
         Assert.StartsWith("Another program has the database ", refused.Message, StringComparison.Ordinal);
     }
 }
 
-public sealed class DatabaseMaintenanceOnPostgresTests : DatabaseMaintenanceContract, IClassFixture<StoppedPostgresHub>
+public sealed class DatabaseMaintenanceOnPostgresTests : DatabaseMaintenanceContract, IClassFixture<ArchivedOnPostgres>
 {
-    private readonly StoppedHub stopped;
+    private readonly ArchivedDebate stopped;
 
-    public DatabaseMaintenanceOnPostgresTests(StoppedPostgresHub stopped) : base(stopped)
+    public DatabaseMaintenanceOnPostgresTests(ArchivedOnPostgres stopped) : base(stopped)
     {
         Needs.Postgres();
         this.stopped = stopped;
@@ -410,7 +412,7 @@ public sealed class DatabaseMaintenanceOnPostgresTests : DatabaseMaintenanceCont
     {
         await using var other = await KeptDatabase.Bare("PostgreSQL");
         var file = stopped.Archive + "-beside";
-        await using (var hub = await TestHub.Start(other.ConnectionString))
+        await using (var hub = await GrainHost.Start(other.ConnectionString))
         {
             Assert.StartsWith("A host runs on this database", (await Assert.ThrowsAsync<HubDatabaseException>(() => other.Keeper.Restore(stopped.Archive, Ending))).Message, StringComparison.Ordinal);
 

@@ -25,7 +25,7 @@ public sealed class LegalHoldTests
     public async Task Old_logs_uploads_and_audit_entries_stay_until_the_hold_is_lifted(string kind)
     {
         await using var kept = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         var state = hub.Services.GetRequiredService<StateSource>();
         var clock = new FakeTimeProvider(TestClock.Now);
@@ -85,7 +85,7 @@ public sealed class LegalHoldTests
     [InlineData(false), InlineData(true)]
     public async Task Neither_a_hold_nor_a_restored_hub_deletes_a_backup_even_to_make_room(bool isRestored)
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var database = hub.Services.GetRequiredService<IHubDatabase>();
         var clock = new FakeTimeProvider(TestClock.Now);
         var folder = Directory.CreateTempSubdirectory("collab-held-");
@@ -125,7 +125,7 @@ public sealed class LegalHoldTests
     [Fact]
     public async Task The_erasure_of_any_other_upload_is_confirmed_only_after_the_hold()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var staff = await hub.Join("staff", "Analyst", null, Duty.Staff);
         var colleague = await hub.Join("colleague", "Lobbyist", null, Duty.Staff);
         var hold = new LegalHold(hub.Services.GetRequiredService<IHubDatabase>());
@@ -146,7 +146,7 @@ public sealed class LegalHoldTests
     [Fact]
     public async Task Two_people_can_withhold_a_text_under_a_hold_but_erase_a_file_only_after_it()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var group = await hub.Found("eq", "Environmental Quality");
         var author = await hub.Join("author", "Mayor", "Davis", Duty.None, (group, Role.Chair));
         var staff = await hub.Join("staff", "Analyst", null, Duty.Staff);

@@ -21,7 +21,7 @@ public sealed class RestoredCopyTests : IDisposable
     {
         Needs.Unix("the program true");
         await using var kept = await KeptDatabase.New("SQLite");
-        await using var hub = await TestHub.Start(kept.ConnectionString);
+        await using var hub = await GrainHost.Start(kept.ConnectionString);
         var admin = await hub.Join("admin", "Administrator", null, Duty.Admin);
         var group = await hub.Found("eq", "Environmental Quality");
         var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (group, Role.Chair));

@@ -30,7 +30,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.AddDays(7).ToUnixTimeMilliseconds());
     private readonly LaterClock clock = new();
     private KeptDatabase kept = null!;
-    private TestHub? hub;
+    private GrainHost? hub;
     private MemberId chair, member, oakland, follower, clerk;
     private int sent;
 
@@ -656,7 +656,8 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
 
     private IHubDatabase Database => hub!.Services.GetRequiredService<IHubDatabase>();
 
-    private Task<TestHub> Start() => TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
+    private Task<GrainHost> Start() =>
+        GrainHost.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
 
     private async Task Restart()
     {

@@ -30,7 +30,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
     private readonly FakeTimeProvider clock = new(TestClock.Now);
     private readonly DirectoryInfo pickup = Directory.CreateTempSubdirectory("collab-pickup-");
     private KeptDatabase kept = null!;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private RecordingOutbox outbox = null!;
     private MailProgress progress = new();
     private GroupId eq;
@@ -42,7 +42,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        hub = await TestHub.Start(kept.ConnectionString);
+        hub = await GrainHost.Start(kept.ConnectionString);
         outbox = new RecordingOutbox(hub.Services);
         eq = await hub.Found("eq", "Environmental Quality");
         davis = await hub.Join("davis", "Mayor", "Davis", seats: (eq, Role.Chair));
@@ -388,7 +388,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
     [Fact]
     public async Task The_grain_goes_on_where_it_was_after_a_restart()
     {
-        await using var host = await TestHub.Start(null, builder =>
+        await using var host = await GrainHost.Start(null, builder =>
         {
             builder.Services.AddSingleton<INoticeOutbox>(services => new RecordingOutbox(services));
             builder.Services.AddSingleton<InboxMailer>();

@@ -11,7 +11,7 @@ public sealed class ViewCacheTests
     public async Task Two_classes_of_rules_share_the_view_of_one_event_instead_of_folding_its_stream_again()
     {
         var (thread, cancel) = (new ThreadId("bins"), TestContext.Current.CancellationToken);
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var eq = await hub.Found("eq", "Environmental Quality");
         var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair));
         await hub.Dispatcher.Execute(chair, thread, new("open"), new ThreadCommand.Open(eq, null, "Bins", Readers.GroupOnly));

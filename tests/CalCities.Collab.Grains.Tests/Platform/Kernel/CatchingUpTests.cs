@@ -63,15 +63,15 @@ public sealed class CatchingUpTests
     private static async Task<KeptDatabase> Unlisted()
     {
         var database = await KeptDatabase.New("SQLite");
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await hub.Join("mayor", "Mayor", "Davis");
         await hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) =>
             connection.ExecuteAsync("update checkpoints set version = 0 where name like 'index:%'", transaction: transaction), Cancel);
         return database;
     }
 
-    private static Task<TestHub> Start(KeptDatabase database, Func<IOutgoingGrainCallContext, Task> line) =>
-        TestHub.Start(database.ConnectionString, builder =>
+    private static Task<GrainHost> Start(KeptDatabase database, Func<IOutgoingGrainCallContext, Task> line) =>
+        GrainHost.Start(database.ConnectionString, builder =>
         {
             builder.Services.AddSingleton<IOutgoingGrainCallFilter>(new LineToRunner(line));
             builder.AddCatchingUp();

@@ -36,7 +36,7 @@ public sealed class ClusterTests(PostgresFixture database) : IClassFixture<Postg
     public async Task Someone_joins_after_the_clock_was_set_back()
     {
         var clock = new LaterClock();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
 
         clock.Later = TimeSpan.FromMinutes(-20);
 

@@ -18,7 +18,7 @@ public sealed class ClusterTlsTests
     [Fact]
     public async Task A_lone_host_on_SQLite_has_no_gateway_and_lets_nobody_in()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
 
         Assert.Null(hub.Services.GetRequiredService<ILocalSiloDetails>().GatewayAddress);
         await AssertRefusesStrangers(hub);
@@ -28,11 +28,11 @@ public sealed class ClusterTlsTests
     public async Task Two_hosts_that_start_at_once_reach_each_other_also_after_a_restart_and_let_in_only_their_certificate()
     {
         await using var database = await KeptDatabase.New("PostgreSQL");
-        var starts = Enumerable.Range(0, 2).Select(_ => Task.Run(() => TestHub.Start(database.ConnectionString), Cancel)).ToList();
+        var starts = Enumerable.Range(0, 2).Select(_ => Task.Run(() => GrainHost.Start(database.ConnectionString), Cancel)).ToList();
         await using var first = await starts[0];
         await using (var second = await starts[1])
             Assert.Equal(2, await HostsThatAnswer(first, second));
-        await using var restarted = await TestHub.Start(database.ConnectionString);
+        await using var restarted = await GrainHost.Start(database.ConnectionString);
         Assert.Equal(2, await HostsThatAnswer(restarted, first));
 
         await AssertRefusesStrangers(first);
@@ -51,19 +51,19 @@ public sealed class ClusterTlsTests
             await connection.ExecuteAsync("insert into cluster_certificate values (1, @expired)", new { expired });
         }
 
-        await using var first = await TestHub.Start(database.ConnectionString);
-        await using var second = await TestHub.Start(database.ConnectionString);
+        await using var first = await GrainHost.Start(database.ConnectionString);
+        await using var second = await GrainHost.Start(database.ConnectionString);
 
         Assert.Equal(2, await HostsThatAnswer(first, second));
     }
 
-    private static async Task<int> HostsThatAnswer(TestHub asking, TestHub other)
+    private static async Task<int> HostsThatAnswer(GrainHost asking, GrainHost other)
     {
         SiloAddress[] hosts = [AddressOf(asking), AddressOf(other)];
         return (await asking.Grains.GetGrain<IManagementGrain>(0).GetRuntimeStatistics(hosts)).Length;
     }
 
-    private static async Task AssertRefusesStrangers(TestHub hub)
+    private static async Task AssertRefusesStrangers(GrainHost hub)
     {
         using var plain = await Connect(hub);
         await plain.GetStream().WriteAsync("This is not a TLS handshake."u8.ToArray(), Cancel);
@@ -74,7 +74,7 @@ public sealed class ClusterTlsTests
         Assert.False(await GreetsOverTls(hub, certificate: null));
     }
 
-    private static async Task<bool> GreetsOverTls(TestHub hub, X509Certificate2? certificate)
+    private static async Task<bool> GreetsOverTls(GrainHost hub, X509Certificate2? certificate)
     {
         using var client = await Connect(hub);
         await using var tls = new SslStream(client.GetStream());
@@ -119,12 +119,12 @@ public sealed class ClusterTlsTests
         }
     }
 
-    private static async Task<TcpClient> Connect(TestHub hub)
+    private static async Task<TcpClient> Connect(GrainHost hub)
     {
         var client = new TcpClient();
         await client.ConnectAsync(AddressOf(hub).Endpoint, Cancel);
         return client;
     }
 
-    private static SiloAddress AddressOf(TestHub hub) => hub.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+    private static SiloAddress AddressOf(GrainHost hub) => hub.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
 }

@@ -7,9 +7,8 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Grains.Tests.Kernel;
 
-public sealed class CommandDispatcherTests(OneHub shared) : IClassFixture<OneHub>
+public sealed class CommandDispatcherTests(GrainHost hub) : IClassFixture<GrainHost>
 {
-    private readonly TestHub hub = shared.Hub;
     private readonly OwnIds own = new();
 
     private NotebookId Notebook => new(own["notebook"]);
@@ -85,7 +84,7 @@ public sealed class CommandDispatcherTests(OneHub shared) : IClassFixture<OneHub
     [Fact]
     public async Task Whoever_sends_too_much_in_a_minute_is_refused_and_nothing_of_it_is_recorded_and_others_are_not_refused()
     {
-        await using var slow = await TestHub.Start(settings: ("Limits:OrdinaryPerMinute", "2"));
+        await using var slow = await GrainHost.Start(settings: ("Limits:OrdinaryPerMinute", "2"));
         var member = await slow.Join("eq-chair", "Mayor", "Davis");
         var other = await slow.Join("eq-member-01", "Mayor", "Arcata");
         Task<Outcome> Send(MemberId by, string id) => slow.Dispatcher.Execute(by, Notebook, new(id), new NotebookCommand.Write("a line"));

@@ -11,7 +11,7 @@ public sealed class ConnectionShareTests(PostgresFixture database) : IClassFixtu
     [Fact]
     public async Task A_start_that_rebuilds_the_lists_leaves_a_third_of_the_connections_unopened()
     {
-        await using (var before = await TestHub.Start(database.ConnectionString))
+        await using (var before = await GrainHost.Start(database.ConnectionString))
         {
             for (var member = 0; member < 30; member++)
                 await before.Join(FormattableString.Invariant($"mayor-{member}"), "Mayor", "Davis");
@@ -22,7 +22,7 @@ public sealed class ConnectionShareTests(PostgresFixture database) : IClassFixtu
         await connection.ExecuteAsync(
             "delete from checkpoints where name like 'index:%'; update checkpoints set position = abs(hashtext(name) % 30)");
 
-        await using var hub = await TestHub.Start($"{database.ConnectionString};Maximum Pool Size=30;Application Name=restored");
+        await using var hub = await GrainHost.Start($"{database.ConnectionString};Maximum Pool Size=30;Application Name=restored");
         await hub.CaughtUp();
 
         var opened = await hub.Services.GetRequiredService<IHubDatabase>().Read(

@@ -5,13 +5,12 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Grains.Tests.Kernel;
 
-public sealed class EventSourcedGrainTests(EventSourcedGrainTests.FaultyHub shared)
-    : IClassFixture<EventSourcedGrainTests.FaultyHub>, IAsyncLifetime
+public sealed class EventSourcedGrainTests(EventSourcedGrainTests.WithFaultyStore hub)
+    : IClassFixture<EventSourcedGrainTests.WithFaultyStore>, IAsyncLifetime
 {
     private static readonly Actor.Program Program = new("test");
 
-    private readonly TestHub hub = shared.Hub;
-    private readonly FaultyStore store = (FaultyStore)shared.Hub.Services.GetRequiredService<IEventStore>();
+    private readonly FaultyStore store = (FaultyStore)hub.Services.GetRequiredService<IEventStore>();
     private int earlierAppends;
     private long earlierEvents;
 
@@ -54,9 +53,9 @@ public sealed class EventSourcedGrainTests(EventSourcedGrainTests.FaultyHub shar
         var folder = Directory.CreateTempSubdirectory("collab-restart-");
         var database = $"Data Source={Path.Combine(folder.FullName, "collab.db")}";
         Outcome first;
-        await using (var before = await TestHub.Start(database))
+        await using (var before = await GrainHost.Start(database))
             first = await before.Dispatcher.Execute(Program, Notebook, new("c1"), new NotebookCommand.Write("one", "two"));
-        await using (var after = await TestHub.Start(database))
+        await using (var after = await GrainHost.Start(database))
             Assert.Equal(first, await after.Dispatcher.Execute(Program, Notebook, new("c1"), new NotebookCommand.Write("one", "two")));
         folder.Delete(recursive: true);
     }
@@ -195,12 +194,5 @@ public sealed class EventSourcedGrainTests(EventSourcedGrainTests.FaultyHub shar
         return [.. view.Lines];
     }
 
-    public sealed class FaultyHub : IAsyncLifetime
-    {
-        public TestHub Hub { get; private set; } = null!;
-
-        public async ValueTask InitializeAsync() => Hub = await TestHub.Start(configure: builder => FaultyStore.Break(builder));
-
-        public ValueTask DisposeAsync() => Hub.DisposeAsync();
-    }
+    public sealed class WithFaultyStore() : GrainHost(configure: builder => FaultyStore.Break(builder));
 }

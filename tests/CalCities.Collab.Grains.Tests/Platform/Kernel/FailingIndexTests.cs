@@ -20,7 +20,7 @@ public sealed class FailingIndexTests
 
     private readonly UnreliableIndex members = new(new MemberIndex());
     private readonly UnreliableIndex threads = new(new ThreadIndex());
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -186,8 +186,8 @@ public sealed class FailingIndexTests
                 await hub.Dispatcher.Execute(Caller.InProcess(chair), to, new(Guid.NewGuid().ToString("N")), command, Cancel));
     }
 
-    private async Task<TestHub> Start(KeptDatabase database, bool waitsForLists = false, bool breaksThreads = false) =>
-        hub = await TestHub.Start(database.ConnectionString, builder =>
+    private async Task<GrainHost> Start(KeptDatabase database, bool waitsForLists = false, bool breaksThreads = false) =>
+        hub = await GrainHost.Start(database.ConnectionString, builder =>
         {
             var services = builder.Services;
             services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(MemberIndex)));

@@ -16,7 +16,7 @@ public abstract class FeedRunnerContract : IAsyncLifetime
     private static readonly Actor.Program Program = new("test");
     private static readonly TimeSpan Patience = Effort.Patience;
 
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     /// <summary>A database of this test's own, kept over restarts.</summary>
     protected abstract string ConnectionString { get; }
@@ -174,8 +174,8 @@ public abstract class FeedRunnerContract : IAsyncLifetime
 
     private static DateTimeOffset Now => TestClock.Now;
 
-    private Task<TestHub> Start(Action<IHostApplicationBuilder>? configure = null) =>
-        TestHub.Start(ConnectionString, configure, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+    private Task<GrainHost> Start(Action<IHostApplicationBuilder>? configure = null) =>
+        GrainHost.Start(ConnectionString, configure, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     private async Task Restart(Action<IHostApplicationBuilder>? configure = null)
     {

@@ -14,7 +14,7 @@ public sealed class KilledHostsTests(PostgresFixture database) : IClassFixture<P
     [Fact]
     public async Task A_host_whose_process_has_ended_is_dropped_without_probes_and_one_that_is_only_silent_is_not()
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, host =>
+        await using var hub = await GrainHost.Start(database.ConnectionString, host =>
             host.Services.PostConfigure<ClusterMembershipOptions>(probes => probes.NumMissedProbesLimit = 10_000));
         var cluster = hub.Services.GetRequiredService<IClusterMembershipService>();
         using TcpListener frozenPort = new(IPAddress.Loopback, 0), lastPort = new(IPAddress.Loopback, 0);
@@ -34,7 +34,7 @@ public sealed class KilledHostsTests(PostgresFixture database) : IClassFixture<P
     }
 
     /// <summary>The row that a host leaves in the cluster's table.</summary>
-    private static async Task<SiloAddress> AddMember(TestHub hub, IPEndPoint address)
+    private static async Task<SiloAddress> AddMember(GrainHost hub, IPEndPoint address)
     {
         var (table, now) = (hub.Services.GetRequiredService<IMembershipTable>(), TestClock.Now.UtcDateTime);
         var member = new MembershipEntry

@@ -18,7 +18,7 @@ public abstract class ParkedStepsContract(string kind) : IAsyncLifetime
     private const string Bug = nameof(InvalidOperationException), Held = "held";
 
     private KeptDatabase database = null!;
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -176,7 +176,7 @@ public abstract class ParkedStepsContract(string kind) : IAsyncLifetime
         Assert.Empty(await Parked());
     }
 
-    private async Task Start(bool isFixed) => hub = await TestHub.Start(database.ConnectionString, builder =>
+    private async Task Start(bool isFixed) => hub = await GrainHost.Start(database.ConnectionString, builder =>
     {
         FaultyStore.Break(builder);
         builder.Logging.ClearProviders();

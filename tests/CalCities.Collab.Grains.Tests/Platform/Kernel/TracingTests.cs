@@ -43,7 +43,7 @@ public sealed class TracingTests : IDisposable
     [Fact]
     public async Task A_trace_follows_a_command_to_its_commit_and_its_policies_and_holds_nothing_of_who_sent_what()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var member = await hub.Join("eq-chair", "Mayor", "Davis");
         using var request = new Activity("request").AddBaggage("member", member.Value).Start();
 
@@ -63,11 +63,11 @@ public sealed class TracingTests : IDisposable
     {
         Needs.Postgres();
         await using var database = await KeptDatabase.New("PostgreSQL");
-        await using var first = await TestHub.Start(database.ConnectionString);
-        await using var second = await TestHub.Start(database.ConnectionString);
+        await using var first = await GrainHost.Start(database.ConnectionString);
+        await using var second = await GrainHost.Start(database.ConnectionString);
 
         isThisTest.Value = true;
-        foreach (var (i, hub) in Enumerable.Repeat<TestHub[]>([first, second], 10).SelectMany(pair => pair).Index())
+        foreach (var (i, hub) in Enumerable.Repeat<GrainHost[]>([first, second], 10).SelectMany(pair => pair).Index())
         {
             await PlaceNotebook($"n{i}", hub == first ? second : first);
             await hub.Dispatcher.Execute(new Actor.Program("test"), new NotebookId($"n{i}"), new("shut"), new NotebookCommand.Shut());
@@ -82,7 +82,7 @@ public sealed class TracingTests : IDisposable
     }
 
     /// <summary>Without the hint Orleans places a grain by the hosts' load, and may put all on one.</summary>
-    private static async Task PlaceNotebook(string key, TestHub host)
+    private static async Task PlaceNotebook(string key, GrainHost host)
     {
         RequestContext.Set(IPlacementDirector.PlacementHintKey, host.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
         await host.Grains.GetGrain<INotebookGrain>(key).CommittedVersion();

@@ -18,7 +18,7 @@ public sealed class MailBatchTests
     public async Task At_30_emails_a_minute_no_post_of_a_debate_is_15_minutes_late_and_no_sign_in_link_waits(string kind, int postsAtOnce)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await using var server = new MailServer();
         var outbox = new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, clock);
         var settings = new MailSettings { Host = "127.0.0.1", Port = server.Port, UseTls = false, From = "hub@league.example" };
@@ -76,7 +76,7 @@ public sealed class MailBatchTests
     public async Task Short_messages_join_the_first_of_their_batch_when_its_wait_ends(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await using var server = new MailServer();
         var outbox = new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, clock);
         var settings = new MailSettings { Host = "127.0.0.1", Port = server.Port, UseTls = false, From = "hub@league.example" };

@@ -16,7 +16,7 @@ public abstract partial class MailContract
         await Sender().SendDue();
         var sent = (await server.Next(Ending)).Message;
         await using var otherDatabase = await KeptDatabase.New(shared.Kind);
-        await using var otherHub = await TestHub.Start(otherDatabase.ConnectionString);
+        await using var otherHub = await GrainHost.Start(otherDatabase.ConnectionString);
 
         var id = sent.Headers[MimeMessages.IdHeader];
 

@@ -8,11 +8,11 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Mail;
 
-public abstract partial class MailContract(SharedHub shared) : IAsyncLifetime
+public abstract partial class MailContract(ContractFixture shared) : IAsyncLifetime
 {
     private readonly FakeTimeProvider clock = new(TestClock.Now);
     private readonly MailServer server = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
@@ -306,7 +306,7 @@ public abstract partial class MailContract(SharedHub shared) : IAsyncLifetime
     public async Task A_hub_sends_by_itself()
     {
         await using var own = await KeptDatabase.New(shared.Kind);
-        await using var sending = await TestHub.Start(own.ConnectionString, settings: server.Settings);
+        await using var sending = await GrainHost.Start(own.ConnectionString, settings: server.Settings);
         await sending.Services.GetRequiredService<IOutbox>().Send(new(new("m-1"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
 
         Assert.Equal("Text", (await server.Next(Ending)).Text);
@@ -362,6 +362,6 @@ public abstract partial class MailContract(SharedHub shared) : IAsyncLifetime
     }
 }
 
-public sealed class SqliteMailTests(SharedSqliteHub shared) : MailContract(shared), IClassFixture<SharedSqliteHub>;
+public sealed class SqliteMailTests(SqliteContractFixture shared) : MailContract(shared), IClassFixture<SqliteContractFixture>;
 
-public sealed class PostgresMailTests(SharedPostgresHub shared) : MailContract(shared), IClassFixture<SharedPostgresHub>;
+public sealed class PostgresMailTests(PostgresContractFixture shared) : MailContract(shared), IClassFixture<PostgresContractFixture>;

@@ -14,7 +14,7 @@ public sealed class SlowMailServerTests
         var filter = new TaskCompletionSource();
         await using var server = new MailServer { Filter = filter.Task };
         await using var database = await KeptDatabase.New("SQLite");
-        await using var hub = await TestHub.Start(database.ConnectionString, settings: server.Settings);
+        await using var hub = await GrainHost.Start(database.ConnectionString, settings: server.Settings);
         var outbox = hub.Services.GetRequiredService<IOutbox>();
 
         await outbox.Send(new(new("m-1"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));

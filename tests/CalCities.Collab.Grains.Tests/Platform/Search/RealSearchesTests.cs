@@ -83,7 +83,7 @@ public sealed class RealSearchesTests
         var folders = Extracts.Select(name => Repository.Shared("data", name)).OfType<string>().ToList();
         Assert.SkipWhen(folders.Count < Extracts.Length, "../shared/data is absent.");
         await using var database = await KeptDatabase.New(kind);
-        await using var search = await SearchHub.Start(database);
+        await using var search = await SearchSteps.Start(database);
         foreach (var folder in folders)
             await BillImport.Of(search.Hub.Services).Run(folder);
         await search.Hub.CaughtUp();

@@ -19,7 +19,7 @@ public sealed class SearchPrivacyTests
     private readonly List<(ThreadId Thread, PostId Id, MemberId Author)> posts = [];
     private readonly List<string> secrets = [];
     private readonly Dictionary<ThreadId, GroupId> threads = [];
-    private SearchHub search = null!;
+    private SearchSteps search = null!;
     private MemberId[] people = [];
     private MemberId staff;
 
@@ -31,7 +31,7 @@ public sealed class SearchPrivacyTests
     public async Task No_search_reveals_a_post_to_someone_who_may_not_read_it_now(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var running = search = await SearchHub.Start(database);
+        await using var running = search = await SearchSteps.Start(database);
         await Begin();
         var (refused, shown, isHeld) = (0, 0, false);
 
@@ -105,7 +105,7 @@ public sealed class SearchPrivacyTests
     public async Task A_post_is_found_by_its_writer_s_city_and_a_word()
     {
         await using var database = await KeptDatabase.New("SQLite");
-        await using var running = search = await SearchHub.Start(database);
+        await using var running = search = await SearchSteps.Start(database);
         await Begin();
         var viewer = await ViewerOf(staff);
         var writer = (await ViewerOf(people[0])).Profile;

@@ -62,19 +62,19 @@ public sealed class SearchTests
     public async Task Each_kind_is_found_by_its_own_words_and_no_input_is_an_error(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
-        await using var search = await SearchHub.Start(database);
+        await using var search = await SearchSteps.Start(database);
         var staff = await Fill(search);
 
         await Assert.AllAsync(Searches, async row => Assert.Equal(row.Found, await search.Find(row.Text), StringComparer.Ordinal));
 
-        var inCaucus = SearchHub.Anyone with { Seats = [new(new("latino"), Role.Member)] };
+        var inCaucus = SearchSteps.Anyone with { Seats = [new(new("latino"), Role.Member)] };
         Assert.Equal(["/elections/officers Title"], await search.Find("treasurer", inCaucus), StringComparer.Ordinal);
 
-        var corrected = (await search.Queries.Find(SearchHub.Anyone, new("AB 1 coastl housng"), Cancel)).Reading;
+        var corrected = (await search.Queries.Find(SearchSteps.Anyone, new("AB 1 coastl housng"), Cancel)).Reading;
         Assert.Equal(("AB 1 coastal housing", true, true, "AB 1"),
             (corrected.Query.Text, corrected.IsCorrected, corrected.IsRelaxed, corrected.Missing.Single().ToString()));
-        Assert.Empty((await search.Queries.Find(SearchHub.Anyone, new("housng") { IsExact = true }, Cancel)).Groups);
-        Assert.Equal([Trees], (await search.Queries.Suggest(SearchHub.Anyone, "street gra", Cancel)).Select(hit => hit.Address));
+        Assert.Empty((await search.Queries.Find(SearchSteps.Anyone, new("housng") { IsExact = true }, Cancel)).Groups);
+        Assert.Equal([Trees], (await search.Queries.Suggest(SearchSteps.Anyone, "street gra", Cancel)).Select(hit => hit.Address));
         Assert.Equal("/threads/canopy#post-first", Assert.Single((await search.Queries.Mentions(SomeBills.Number, Cancel)).Rows).Address);
         Assert.Empty((await search.Queries.Mentions(SomeBills.Number with { Years = "20232024" }, Cancel)).Rows);
         Assert.Empty((await search.Queries.Mentions(new("20252026", 0, "SB", 9002), Cancel)).Rows);
@@ -92,7 +92,7 @@ public sealed class SearchTests
     {
         const string Motion = "/threads/fees#motion-1 Text", Post = "/threads/fees#post-first Text";
         await using var database = await KeptDatabase.New("SQLite");
-        await using var search = await SearchHub.Start(database);
+        await using var search = await SearchSteps.Start(database);
         var eq = await search.Hub.Found("eq", "Environmental Quality");
         var chair = await search.Hub.Join("chair", "Mayor", "Davis", seats: (eq, Role.Chair));
         var (thread, first) = (new ThreadId("fees"), new PostId("first"));
@@ -121,10 +121,10 @@ public sealed class SearchTests
     public async Task A_host_starts_and_finds_numbers_while_its_search_index_is_still_to_be_built()
     {
         await using var database = await KeptDatabase.New("SQLite");
-        await using (var first = await SearchHub.Start(database, isHeld: true))
+        await using (var first = await SearchSteps.Start(database, isHeld: true))
             await first.Do(null, SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
 
-        await using var search = await SearchHub.Start(database, isHeld: true);
+        await using var search = await SearchSteps.Start(database, isHeld: true);
 
         Assert.Equal([$"{Trees} Number"], await search.Find("AB 9001"));
         Assert.Empty(await search.Find("trees"));
@@ -132,7 +132,7 @@ public sealed class SearchTests
         Assert.Equal([$"{Trees} Title"], await search.Find("trees"));
     }
 
-    private static async Task<MemberId> Fill(SearchHub search)
+    private static async Task<MemberId> Fill(SearchSteps search)
     {
         // Longer than one transaction takes, and than PostgreSQL numbers the words of one text.
         var filler = string.Concat(Enumerable.Repeat("the rest of it ", 6_000));

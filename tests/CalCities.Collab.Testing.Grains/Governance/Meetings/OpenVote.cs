@@ -16,10 +16,10 @@ internal sealed class OpenVote
 
     private static readonly GroupId Body = new("general-assembly");
     private static readonly MemberId Clerk = new("clerk");
-    private readonly TestHub hub;
+    private readonly GrainHost hub;
     private int sent;
 
-    private OpenVote(TestHub hub, ImmutableArray<MemberId> electors) => (this.hub, Electors) = (hub, electors);
+    private OpenVote(GrainHost hub, ImmutableArray<MemberId> electors) => (this.hub, Electors) = (hub, electors);
 
     public MeetingId Meeting { get; } = new("assembly");
 
@@ -31,7 +31,7 @@ internal sealed class OpenVote
     public int Vote { get; private set; }
 
     /// <summary>Founds the body, fills its seats and opens its meeting at the item to be voted on.</summary>
-    public static async Task<OpenVote> InSession(TestHub hub, int electors, TallyPolicy tally = TallyPolicy.Live)
+    public static async Task<OpenVote> InSession(GrainHost hub, int electors, TallyPolicy tally = TallyPolicy.Live)
     {
         var program = new Actor.Program("test");
         var now = new OpenVote(hub, [.. Enumerable.Range(1, electors).Select(i => new MemberId(string.Create(CultureInfo.InvariantCulture, $"elector-{i:0000}")))]);

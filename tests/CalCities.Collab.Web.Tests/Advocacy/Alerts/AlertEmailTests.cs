@@ -8,7 +8,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Alerts;
 
 /// <summary>Alerts as they leave the mail server.</summary>
-public sealed class AlertEmailTests : HearingMailHost
+public sealed class AlertEmailTests : HearingMailSteps
 {
     private const string Ask = "Write today.\nOur points are at https://league.example/trees\n\nQuestions? Call (916) 555-0199. <b>";
 

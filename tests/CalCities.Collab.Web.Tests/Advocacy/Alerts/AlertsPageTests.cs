@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Alerts;
 
 /// <summary>From staff's form to the answer of whoever was asked, on a real hub.</summary>
-public sealed class AlertsPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class AlertsPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private readonly LaterClock clock = new();
     private MemberId staff, davis, ojai;

@@ -12,7 +12,7 @@ using static CalCities.Collab.CityActions.AdvocacyModel;
 namespace CalCities.Collab.CityActions;
 
 /// <summary>The league's seeded stories after a position is taken. They need pages and lists, so they run on a whole host.</summary>
-public sealed partial class AdvocacyStoryTests : HearingMailHost
+public sealed partial class AdvocacyStoryTests : HearingMailSteps
 {
     private static readonly HearingId Hearing = HearingId.Of(Committee, Monday);
     private static readonly MomentKind[] Results = [MomentKind.Passed, MomentKind.Failed, MomentKind.OnSuspense, MomentKind.Held];

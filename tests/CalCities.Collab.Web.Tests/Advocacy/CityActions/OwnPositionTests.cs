@@ -13,7 +13,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.CityActions;
 
 /// <summary>Davis has recorded its own position on a bill that the league opposes. Woodland has the same legislator.</summary>
-public sealed class OwnPositionTests : HearingMailHost
+public sealed class OwnPositionTests : HearingMailSteps
 {
     private const string Legislator = "Assemblymember for District 4";
     private const string Differs = "\"cityPosition\":\"Support\"";

@@ -7,7 +7,6 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Letters;

@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Letters;
 
 /// <summary>Letters as a city's officials, staff and everyone else meet them, on a real hub.</summary>
-public sealed partial class LetterPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed partial class LetterPagesTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string Cost = "What would it cost?";
     private static readonly Addressee Committee = new(AddresseeKind.Committee, "CX15", "Assembly Local Government Committee");

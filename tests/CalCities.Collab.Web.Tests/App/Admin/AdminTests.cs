@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Admin;
 
 /// <summary>The pages for whoever runs the hub, and what the audit notes, on the whole program.</summary>
-public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class AdminTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private static readonly string[] ThreadsOwn = ["/api/v1/threads/sb594-landfills/commands"];
 

@@ -138,7 +138,7 @@ public sealed class DefaultBackupTests : IDisposable
         await host.Join(Staff.Value, "Analyst", null, Duty.Staff);
         await host.Join(Mayor.Value, "Mayor", "Davis", Duty.None, (group, Role.Member));
         await host.Services.GetRequiredService<IAccountBook>().Save([(Mayor, "mayor@davis.example")], Cancel);
-        await TestHub.CaughtUp(host.Services);
+        await host.CaughtUp();
         var memo = await host.Services.GetRequiredService<FileStore>()
             .Save(new($"{StoredCopies.KindPrefix(Thread.Value)}/mayor/pdf"), [1], Cancel);
         await Send(Mayor, Thread, new ThreadCommand.Open(group, null, "Bins", Readers.GroupOnly));

@@ -2,7 +2,6 @@ using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Admin;
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -20,7 +20,7 @@ using Microsoft.Extensions.Logging;
 namespace CalCities.Collab.Api;
 
 /// <summary>The hub over real Kestrel, sign-in and SignalR, on a log in memory.</summary>
-public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFixture<PassKeepers>
+public sealed class LiveHubTests(SessionGrains keepers) : IAsyncLifetime, IClassFixture<SessionGrains>
 {
     private static readonly GroupId Eq = new("eq");
     private static readonly ThreadId Wildfire = new("wildfire");

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Api;
 
 /// <summary>The latest release's API keeps working, and so do the links that the hub has sent out.</summary>
-public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class ReleasedAddressesTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private const string InEmailsFeedsAndCalendars = """
         advocacy agendas/{} agendas/{}/minutes agendas/{}/packet alerts/{} apply/{} bills/{} bills/{}/compare/{}/{} briefings/{}

@@ -12,13 +12,13 @@ namespace CalCities.Collab.Api;
 /// <summary>What a program hears that follows the tally of a meeting, on a real hub.</summary>
 public sealed class TallyTests : IAsyncLifetime
 {
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private LiveTopics topics = null!;
     private MemberId watcher;
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
+        hub = await GrainHost.Start();
         topics = new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance);
         watcher = await hub.Join("watcher", "Mayor", "Ojai");
     }

@@ -12,7 +12,6 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 using Ical.Net;
@@ -21,7 +20,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Feeds;
 
 /// <summary>Feeds as calendars and readers get them: without a session, by the whole program, read back by parsers that know nothing of it.</summary>
-public sealed partial class FeedsTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed partial class FeedsTests(WholeHost host) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private static readonly Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeSeconds(TestClock.Now.AddDays(9).ToUnixTimeSeconds());
@@ -29,7 +28,6 @@ public sealed partial class FeedsTests(OneHost shared) : IClassFixture<OneHost>,
 
     /// <summary>A committee has one hearing a day, so each test has a day of its own.</summary>
     private readonly DateOnly hearingDay = California.Day(Soon).AddDays(Interlocked.Increment(ref daysTaken));
-    private readonly WholeHost host = shared.Host;
     private readonly OwnIds own = new();
     private readonly BillObservation seen = OwnBills.Next();
     private HttpClient anyone = null!;

@@ -2,18 +2,17 @@ using System.Net;
 using System.Text;
 using AngleSharp.Dom;
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Help;
 
-public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
+public sealed class HelpPagesTests(WholeHost host) : IClassFixture<WholeHost>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Anyone_can_open_each_page_of_the_manual_with_its_pictures_and_links_and_a_real_hub_names_no_demonstration()
     {
-        using var visitor = await one.Host.Browser(null);
+        using var visitor = await host.Browser(null);
         Dictionary<string, IDocument> pages = [];
         var docs = Path.Combine(Repository.Root, "docs");
         foreach (var file in Directory.GetFiles(Path.Combine(docs, "use"), "*.md").Append(Path.Combine(docs, "README.md"))
@@ -42,7 +41,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task Steps_tables_and_pictures_appear_as_such()
     {
-        using var visitor = await one.Host.Browser(null);
+        using var visitor = await host.Browser(null);
         var (first, letters) = (await visitor.Read("/help"), await visitor.Read("/help/letters"));
 
         Assert.Equal(["Chair a meeting"], first.Says("li a[href='/help/chair-a-meeting']"));
@@ -56,7 +55,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     [InlineData("/help/demonstration")]
     public async Task A_bookmark_of_a_page_that_this_hub_lacks_leads_to_the_index(string address)
     {
-        using var visitor = await one.Host.Browser(null);
+        using var visitor = await host.Browser(null);
         using var answer = await visitor.GetAsync(new Uri(address, UriKind.Relative), Cancel);
 
         Assert.Equal("/help", (answer.Headers.Location ?? answer.RequestMessage!.RequestUri!).AbsolutePath);
@@ -68,7 +67,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     [InlineData("/help/withholding", "Withhold a post or erase a file")]
     public async Task A_link_in_a_statement_that_a_league_published_earlier_leads_to_its_section(string address, string heading)
     {
-        using var visitor = await one.Host.Browser(null);
+        using var visitor = await host.Browser(null);
         using var answer = await visitor.GetAsync(new Uri(address, UriKind.Relative), Cancel);
         var to = answer.Headers.Location ?? answer.RequestMessage!.RequestUri!;
 
@@ -79,7 +78,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     [InlineData("/help/pictures/nothing.png")]
     public async Task What_the_manual_does_not_hold_is_not_found(string address)
     {
-        using var visitor = await one.Host.Browser(null);
+        using var visitor = await host.Browser(null);
 
         Assert.Equal(HttpStatusCode.NotFound, await visitor.StatusOf(address));
     }
@@ -91,7 +90,7 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
     [InlineData("meetings", "Take part in a meeting")]
     public async Task A_list_leads_to_its_own_help_and_its_foot_to_all_of_it(string list, string help)
     {
-        using var member = await one.Host.Browser(await one.Host.Join($"reads-{list}", "Mayor", "Davis"));
+        using var member = await host.Browser(await host.Join($"reads-{list}", "Mayor", "Davis"));
         var page = await member.Read($"/{list}");
         var to = page.QuerySelector("main a[href^='/help']")!.GetAttribute("href")!.Split('#');
 

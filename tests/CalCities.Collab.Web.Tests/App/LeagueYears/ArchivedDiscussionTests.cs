@@ -8,7 +8,7 @@ using static CalCities.Collab.Threads.ThreadCommand;
 
 namespace CalCities.Collab.LeagueYears;
 
-public sealed class ArchivedDiscussionTests : HearingMailHost
+public sealed class ArchivedDiscussionTests : HearingMailSteps
 {
     private static readonly ThreadId Thread = new("wells");
 

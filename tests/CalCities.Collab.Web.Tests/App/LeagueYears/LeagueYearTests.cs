@@ -27,7 +27,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.LeagueYears;
 
 /// <summary>The year's pages and archive on the demonstration, with what its people then do and take back.</summary>
-public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class LeagueYearTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private static readonly MemberId Staff = new("staff"), Clerk = new("clerk");
     private static readonly BillId Bill = new("202520260AB306");
@@ -78,7 +78,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
 
         foreach (var expected in cases)
         {
-            using var browser = await hub.BrowserAs(expected.Who);
+            using var browser = await hub.Browser(expected.Who);
             using HttpResponseMessage all = await browser.Open("/admin/year"), own = await browser.Open("/year");
             using var archive = await browser.Submit("/me", "/admin/year/download", ("year", "2025"));
             var (page, isZip) = (await all.Text(), archive.Content.Headers.ContentType?.MediaType == "application/zip");
@@ -87,7 +87,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
             Assert.Equal(expected.Downloads, Has(page, "Download the year"));
         }
 
-        using var clerk = await hub.BrowserAs(Clerk);
+        using var clerk = await hub.Browser(Clerk);
         using HttpResponseMessage missing = await clerk.Open("/admin/year?year=0");
         using var refused = await clerk.Submit("/me", "/admin/year/download", ("year", "99999"));
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.BadRequest), (missing.StatusCode, refused.StatusCode));
@@ -107,7 +107,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
         var entered = await Do(Staff, position, new PositionCommand.TakeUnderPolicy(new(Position.Oppose, "", ""), "Local control"));
         await Do(Staff, position, new PositionCommand.TakeBackEntry(entered.Version, "Wrong bill"));
         await hub.CaughtUp();
-        using var browser = await hub.BrowserAs(Clerk);
+        using var browser = await hub.Browser(Clerk);
 
         var archive = await RecordFiles.Download(browser, "/admin/year", ("year", "2026"));
 
@@ -156,7 +156,7 @@ public sealed class LeagueYearTests(ApiHub hub) : IClassFixture<ApiHub>
 
     private async Task<List<string>> OwnFigures(MemberId official)
     {
-        using var browser = await hub.BrowserAs(official);
+        using var browser = await hub.Browser(official);
         using var page = await browser.Read("/year");
         return [.. page.QuerySelectorAll("main td").Select(cell => cell.TextContent)];
     }

@@ -1,24 +1,21 @@
 using CalCities.Collab.Groups;
-using CalCities.Collab.Security;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Records;
 
 /// <summary>A records request by subject searches the titles that its reader may read, and no others.</summary>
-public sealed class RecordSubjectTests(OneHost one) : IClassFixture<OneHost>
+public sealed class RecordSubjectTests(WholeHost host) : IClassFixture<WholeHost>
 {
-    private WholeHost Host => one.Host;
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task A_clerk_finds_what_her_mayor_wrote_under_any_title_she_may_read_and_is_told_what_could_not_be_searched()
     {
         var (group, caucus) = (await Found("housing", GroupKind.PolicyCommittee), await Found("rural", GroupKind.Caucus));
-        var opener = await Host.Join("davis-mayor", "Mayor", "Davis", Duty.None, (group, Role.Chair), (caucus, Role.Member));
-        var mayor = await Host.Join("lodi-mayor", "Mayor", "Lodi", Duty.None, (group, Role.Member), (caucus, Role.Member));
-        using var clerk = await Host.Browser(await Host.Join("lodi-clerk", "City Clerk", "Lodi", Duty.CityClerk));
+        var opener = await host.Join("davis-mayor", "Mayor", "Davis", Duty.None, (group, Role.Chair), (caucus, Role.Member));
+        var mayor = await host.Join("lodi-mayor", "Mayor", "Lodi", Duty.None, (group, Role.Member), (caucus, Role.Member));
+        using var clerk = await host.Browser(await host.Join("lodi-clerk", "City Clerk", "Lodi", Duty.CityClerk));
         await CaughtUp();
         await Discuss("open", group, "Cannabis dispensary permits", Readers.AllMembers, opener, mayor);
         await Discuss("retitled", group, "Cannabis taxes", Readers.AllMembers, opener, mayor);
@@ -43,13 +40,13 @@ public sealed class RecordSubjectTests(OneHost one) : IClassFixture<OneHost>
     public async Task A_member_who_has_left_finds_a_discussion_by_the_title_she_saw_and_learns_no_later_one()
     {
         var group = await Found("water", GroupKind.PolicyCommittee);
-        var chair = await Host.Join("ojai-mayor", "Mayor", "Ojai", Duty.None, (group, Role.Chair));
-        var member = await Host.Join("biggs-mayor", "Mayor", "Biggs", Duty.None, (group, Role.Member));
+        var chair = await host.Join("ojai-mayor", "Mayor", "Ojai", Duty.None, (group, Role.Chair));
+        var member = await host.Join("biggs-mayor", "Mayor", "Biggs", Duty.None, (group, Role.Member));
         await CaughtUp();
         await Discuss("wells", group, "Dry wells", Readers.GroupOnly, chair, member);
-        await Host.Do(group, new GroupCommand.VacateSeat(member));
+        await host.Do(group, new GroupCommand.VacateSeat(member));
         await Say(chair, "wells", new ThreadCommand.Retitle("Settlement"));
-        using var browser = await Host.Browser(member);
+        using var browser = await host.Browser(member);
 
         Assert.Equal(["Dry wells (wells).md"], Discussions(await RecordFiles.Download(browser, "/me/record", ("subject", "dry"))));
         var later = await RecordFiles.Download(browser, "/me/record", ("subject", "settlement"));
@@ -66,7 +63,7 @@ public sealed class RecordSubjectTests(OneHost one) : IClassFixture<OneHost>
 
     private async Task<GroupId> Found(string slug, GroupKind kind)
     {
-        await Host.Do(new GroupId(slug), new GroupCommand.Found(slug, kind, ""));
+        await host.Do(new GroupId(slug), new GroupCommand.Found(slug, kind, ""));
         return new(slug);
     }
 
@@ -79,9 +76,9 @@ public sealed class RecordSubjectTests(OneHost one) : IClassFixture<OneHost>
     private async Task Say(MemberId by, string thread, ThreadCommand command)
     {
         var id = new CommandId(Guid.NewGuid().ToString("N"));
-        Assert.IsType<Outcome.Recorded>(await Host.Dispatcher.Execute(Caller.InProcess(by), new ThreadId(thread), id, command, Cancel));
+        Assert.IsType<Outcome.Recorded>(await host.Dispatcher.Execute(Caller.InProcess(by), new ThreadId(thread), id, command, Cancel));
         await CaughtUp();
     }
 
-    private async Task CaughtUp() => await Host.CaughtUp(await Host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
+    private async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
 }

@@ -22,7 +22,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Records;
 
 /// <summary>Exports of the record on the whole program, by real requests.</summary>
-public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class RecordTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private static readonly GroupId Eq = new("eq");
 
@@ -30,7 +30,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_persons_record_holds_every_word_of_theirs_and_no_word_of_anyone_else()
     {
         var thread = await Talk("record-own");
-        using var browser = await hub.BrowserAs(new("record-own-member"));
+        using var browser = await hub.Browser(new("record-own-member"));
 
         var record = await RecordFiles.Download(browser, "/me/record");
 
@@ -67,7 +67,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
     {
         await Talk("record-city");
         await hub.Join("clerk-davis", "City Clerk", "Davis", Duty.CityClerk);
-        using var clerk = await hub.BrowserAs(new("clerk-davis"));
+        using var clerk = await hub.Browser(new("clerk-davis"));
 
         var record = await RecordFiles.Download(clerk, "/cities/davis/record");
 
@@ -103,7 +103,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         await Say(new ThreadCommand.Edit(new("a"), "Edited after it.", []));
         await Say(new ThreadCommand.Post(new("b"), null, null, Stance.None, "After the renaming.", []));
         await hub.CaughtUp();
-        using var clerk = await hub.BrowserAs(new("alder-clerk"));
+        using var clerk = await hub.Browser(new("alder-clerk"));
 
         foreach (var address in new[] { "alder-springs", "alder-lake" })
         {
@@ -140,8 +140,8 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
             new MeetingCommand.MakeMotion(mayor, MotionKind.Main, new MotionWords(null, "", "to write")), new MeetingCommand.OpenVote(1, VoteMethod.RollCall), new MeetingCommand.Cast(1, mayor, Choice.Yes, 1),
         })
             await Do(command);
-        using var own = await hub.BrowserAs(mayor);
-        using var citys = await hub.BrowserAs(new("record-clerk"));
+        using var own = await hub.Browser(mayor);
+        using var citys = await hub.Browser(new("record-clerk"));
         using var leagues = await hub.BrowserOf("clerk");
 
         foreach (var (reader, record) in new[] { (own, "/me/record"), (citys, "/cities/colusa/record"), (leagues, "/cities/colusa/record") })
@@ -192,7 +192,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Equal(HttpStatusCode.OK, (await chair.Command(Path, "open", new ThreadCommand.Open(Eq, null, "Xylophone", Readers.GroupOnly))).Status);
         Assert.Equal(HttpStatusCode.OK, (await guest.Command(Path, "post", new ThreadCommand.Post(new("a"), null, null, Stance.None, "For Gustine.", []))).Status);
         using var clerk = await hub.BrowserOf("clerk");
-        using var own = await hub.BrowserAs(mayor);
+        using var own = await hub.Browser(mayor);
 
         var record = await RecordFiles.Download(clerk, "/cities/gustine/record");
 
@@ -236,7 +236,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_citys_clerk_has_no_other_citys_record(string slug)
     {
         await hub.Join($"clerk-of-{slug}", "City Clerk", "Woodland", Duty.CityClerk);
-        using var clerk = await hub.BrowserAs(new($"clerk-of-{slug}"));
+        using var clerk = await hub.Browser(new($"clerk-of-{slug}"));
         using var download = await clerk.Submit("/me/record", $"/cities/{slug}/record/download");
         Assert.Equal(HttpStatusCode.Forbidden, download.StatusCode);
     }

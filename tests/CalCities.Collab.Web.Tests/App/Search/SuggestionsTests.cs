@@ -1,10 +1,9 @@
 using AngleSharp.Html.Parser;
-using CalCities.Collab.Api.V1;
 
 namespace CalCities.Collab.Search;
 
 /// <summary>The search box and More, in the demonstration.</summary>
-public sealed class SuggestionsTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class SuggestionsTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private const string Member = "eq-member-01";
 

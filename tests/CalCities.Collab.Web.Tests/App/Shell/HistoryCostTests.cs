@@ -1,7 +1,6 @@
 using System.Net;
 using CalCities.Collab.Front;
 using CalCities.Collab.Ledger;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

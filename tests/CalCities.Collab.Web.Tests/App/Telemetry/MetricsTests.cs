@@ -1,7 +1,6 @@
 using System.Text;
 using System.Threading.Channels;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -14,20 +14,20 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Today;
 
 /// <summary>Today and a group's page over a real hub: its log, its grains and its lists.</summary>
-public sealed class LivePagesTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
+public sealed class LivePagesTests(GrainHost shared) : BunitContext, IClassFixture<GrainHost>, IAsyncLifetime
 {
     private static readonly ThreadId Rates = new("rates");
     private static readonly ThreadId Ports = new("ports");
     private static readonly TimeSpan Patience = Effort.Patience;
 
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private GroupId eq, ps;
     private BunitAuthorizationContext signedIn = null!;
     private MemberId davis, pacifica, oakland;
 
     public async ValueTask InitializeAsync()
     {
-        hub = OwnHubAttribute.IsOnThisTest ? await TestHub.Start() : shared.Hub;
+        hub = OwnHubAttribute.IsOnThisTest ? await GrainHost.Start() : shared;
         eq = await hub.Found("eq", "Environmental Quality");
         ps = await hub.Found("ps", "Public Safety");
         davis = await hub.Join("eq-chair", "Mayor", "Davis", seats: (eq, Role.Chair));
@@ -46,7 +46,7 @@ public sealed class LivePagesTests(OneHub shared) : BunitContext, IClassFixture<
         await DisposeComponentsAsync();
         await Services.GetRequiredService<LiveTopics>().Stop();
         await base.DisposeAsync();
-        if (hub != shared.Hub)
+        if (hub != shared)
             await hub.DisposeAsync();
     }
 

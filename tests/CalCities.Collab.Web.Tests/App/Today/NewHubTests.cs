@@ -5,7 +5,6 @@ using CalCities.Collab.Conversations;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,7 +4,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Library;
 
-public sealed class CitingTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class CitingTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     protected override async Task Begin()
     {

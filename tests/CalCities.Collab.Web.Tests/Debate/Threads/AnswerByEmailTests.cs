@@ -14,8 +14,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Threads;
 
 /// <summary>A member who never signs in answers the chair's request, by a link that does nothing else.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class AnswerByEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class AnswerByEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Wording = "Ask the county to pay";
     private static readonly GroupQuestion Motion = GroupQuestion.Motion(1);

@@ -25,7 +25,7 @@ public sealed partial class DebateLeakTests : IAsyncLifetime
     private static readonly GroupId Eq = new("eq");
 
     /// <summary>A hub for each debate: the committee's docket would send a motion to another debate's meeting.</summary>
-    private readonly ApiHub hub = new();
+    private readonly SmallDemo hub = new();
 
     /// <summary>Wording that the chair sent stays on the agendas that it was posted on.</summary>
     private readonly HashSet<string> inSentWording = new(StringComparer.Ordinal);

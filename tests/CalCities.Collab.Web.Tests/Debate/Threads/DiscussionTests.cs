@@ -17,9 +17,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Discussions as a browser would have them, over a real hub: dispatcher, grains, log, followed topics. Only the browser's script is missing.</summary>
-public sealed partial class DiscussionTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
+public sealed partial class DiscussionTests(GrainHost hub) : BunitContext, IClassFixture<GrainHost>, IAsyncLifetime
 {
-    private readonly TestHub hub = shared.Hub;
     private readonly OwnIds own = new();
     private LiveTopics topics = null!;
     private MemberId chair, member;

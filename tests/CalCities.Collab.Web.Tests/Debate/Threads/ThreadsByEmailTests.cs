@@ -10,8 +10,8 @@ using MimeKit;
 namespace CalCities.Collab.Threads;
 
 /// <summary>From a chair's first post to a member's mailbox, and back.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class ThreadsByEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Question = "Who pays for the **bins**? <b>Say so</b> by Friday.";
 
@@ -66,7 +66,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
     [Fact]
     public async Task Neither_a_copied_colleague_nor_a_forger_nor_an_out_of_office_reply_posts()
     {
-        using MimeMessage copied = toAna.Reply("I agree.", from: MailingHost.AddressOf(group.Ben)), forged = toAna.Reply("I resign.");
+        using MimeMessage copied = toAna.Reply("I agree.", from: EmailLeague.AddressOf(group.Ben)), forged = toAna.Reply("I resign.");
         using var away = toAna.Reply("I am away until Monday.");
         forged.Headers.Add("Authentication-Results", "mx.example; dmarc=fail (p=reject) header.from=city.example");
         away.Headers.Add("Auto-Submitted", "auto-replied");
@@ -76,7 +76,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Equal([true, true, false], outcomes.Select(outcome => outcome is MailOutcome.SetAside));
         Assert.Empty(await Replies());
         Assert.DoesNotContain("I agree", (await hub.Next(group.Ana, "A reply in your name was not posted")).Text, StringComparison.Ordinal);
-        Assert.Contains(await hub.Get<IncomingLog>().SetAside(50), mail => mail.Sender == MailingHost.AddressOf(group.Ben));
+        Assert.Contains(await hub.Get<IncomingLog>().SetAside(50), mail => mail.Sender == EmailLeague.AddressOf(group.Ben));
     }
 
     [Fact]

@@ -13,7 +13,7 @@ using MudBlazor.Services;
 
 namespace CalCities.Collab.BillLists;
 
-public sealed class BillDeskTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class BillDeskTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly BillNumber Again = new("20272028", 0, "AB", 12);
 

@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Lists on the whole program. Each test brings officials of a city of its own.</summary>
-public sealed class BillListsOnAHostTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class BillListsOnAHostTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private static readonly BillId Sb79 = new("202520260SB79");
 
@@ -64,7 +64,7 @@ public sealed class BillListsOnAHostTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_private_list_reaches_neither_the_live_hub_nor_the_citys_record()
     {
         var analyst = await hub.Join("winters-analyst", "Analyst", "Winters", Duty.None);
-        using var clerk = await hub.BrowserAs(await hub.Join("winters-clerk", "City Clerk", "Winters", Duty.CityClerk));
+        using var clerk = await hub.Browser(await hub.Join("winters-clerk", "City Clerk", "Winters", Duty.CityClerk));
         using var leagueClerk = await hub.BrowserOf("clerk");
         await Create(analyst, "winters-own", Sharing.Private, "For my eyes");
         await Create(analyst, "winters", Sharing.With(new CityId("winters")), "For the city");

@@ -3,7 +3,6 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Bills.Analyses;
 using CalCities.Collab.Kernel.Files;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Bills.SomeWordFiles;

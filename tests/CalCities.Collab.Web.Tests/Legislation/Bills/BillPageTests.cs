@@ -11,10 +11,9 @@ using static CalCities.Collab.Bills.BillDetailsTests;
 namespace CalCities.Collab.Bills;
 
 /// <summary>The page of one bill over followed topics in memory.</summary>
-public sealed class BillPageTests(OneHub shared) : BunitContext, IClassFixture<OneHub>, IAsyncLifetime
+public sealed class BillPageTests(GrainHost hub) : BunitContext, IClassFixture<GrainHost>, IAsyncLifetime
 {
     private readonly MemoryLog log = new();
-    private readonly TestHub hub = shared.Hub;
     private MemberId me;
 
     public ValueTask InitializeAsync()

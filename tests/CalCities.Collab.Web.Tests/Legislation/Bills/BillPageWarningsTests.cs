@@ -12,7 +12,7 @@ using Position = CalCities.Collab.Voting.Position;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Where the pages of a bill and its hearing ask or warn, so that nobody is misled.</summary>
-public sealed class BillPageWarningsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class BillPageWarningsTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static DateOnly Today => California.Day(TestClock.Now);
     private GroupId housing;

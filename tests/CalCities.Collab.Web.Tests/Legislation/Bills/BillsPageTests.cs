@@ -15,11 +15,11 @@ namespace CalCities.Collab.Bills;
 public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContext, IClassFixture<BillsPageTests.Imported>, IAsyncLifetime
 {
     private readonly MemoryLog log = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     public async ValueTask InitializeAsync()
     {
-        hub = OwnHubAttribute.IsOnThisTest ? await TestHub.Start(configure: DuringSession.SetClock) : shared.Hub;
+        hub = OwnHubAttribute.IsOnThisTest ? await GrainHost.Start(configure: DuringSession.SetClock) : shared.Hub;
         var me = log.Join("eq-chair");
         Services.AddSingleton(log.Topics).AddSingleton(TestClock.Shared).AddScoped<CircuitLine>();
         Services.AddQueries(hub.Services);
@@ -149,11 +149,11 @@ public sealed class BillsPageTests(BillsPageTests.Imported shared) : BunitContex
 
     public sealed class Imported : IAsyncLifetime
     {
-        public TestHub Hub { get; private set; } = null!;
+        public GrainHost Hub { get; private set; } = null!;
 
         public async ValueTask InitializeAsync()
         {
-            Hub = await TestHub.Start(configure: DuringSession.SetClock);
+            Hub = await GrainHost.Start(configure: DuringSession.SetClock);
             await BillImport.Of(Hub.Services).Run(ExtractFolder.Original);
             // These pages get no hint from the hub, so search must have the bills before they open.
             await Hub.CaughtUp();

@@ -5,7 +5,6 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers.Binding;
 using CalCities.Collab.Rosters.Planning;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -6,7 +6,6 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 

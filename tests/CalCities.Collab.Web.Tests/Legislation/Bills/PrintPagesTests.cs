@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using CalCities.Collab.BillNumbers;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Bills;

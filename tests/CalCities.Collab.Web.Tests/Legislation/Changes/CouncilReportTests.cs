@@ -12,7 +12,6 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Changes.ChangingBills;
@@ -20,13 +19,13 @@ using static CalCities.Collab.Changes.ChangingBills;
 namespace CalCities.Collab.Changes;
 
 /// <summary>The report and the code sections that it names, on the whole program.</summary>
-public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
+public sealed class CouncilReportTests(WholeHost shared) : IClassFixture<WholeHost>
 {
     private const string April = "&from=2025-04-01&to=2025-04-30", Subject = "Street trees: grants (Primero)";
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
-    private WholeHost Host => one.Host;
+    private WholeHost Host => shared;
 
     private FileStore Files => Host.Services.GetRequiredService<FileStore>();
 

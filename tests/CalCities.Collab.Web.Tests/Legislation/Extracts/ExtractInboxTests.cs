@@ -13,7 +13,7 @@ public sealed class ExtractInboxTests
     public async Task A_file_on_which_the_import_itself_fails_keeps_no_other_from_its_turn()
     {
         var cancel = Xunit.TestContext.Current.CancellationToken;
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<IIncomingGrainCallFilter>(new Before(nameof(IImportGrain.Begin), source =>
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<IIncomingGrainCallFilter>(new Before(nameof(IImportGrain.Begin), source =>
         {
             if (source is "first.zip")
                 throw new InvalidOperationException("A mistake of the program.");
@@ -43,7 +43,7 @@ public sealed class ExtractInboxTests
         var folder = Directory.CreateTempSubdirectory("collab-inbox-");
         var copy = Path.Combine(folder.FullName, "copy.zip");
         await File.WriteAllBytesAsync(copy, whole[..1_000], cancel);
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<IIncomingGrainCallFilter>(new Before(nameof(IImportGrain.End), _ => File.WriteAllBytes(copy, whole))));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<IIncomingGrainCallFilter>(new Before(nameof(IImportGrain.End), _ => File.WriteAllBytes(copy, whole))));
         using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractInbox>.Instance);
 
         for (var look = 0; look < 4; look++)
@@ -60,7 +60,7 @@ public sealed class ExtractInboxTests
         using var extract = new ExtractFolder();
         var folder = Directory.CreateTempSubdirectory("collab-inbox-");
         File.Copy(extract.Zip(), Path.Combine(folder.FullName, "one.zip"));
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractInbox>.Instance);
         await inbox.Look(cancel);
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
@@ -80,7 +80,7 @@ public sealed class ExtractInboxTests
         var above = Directory.CreateTempSubdirectory("collab-inbox-");
         var options = Options.Create(new ExtractOptions { Folder = Path.Combine(above.FullName, "extracts") });
         await File.WriteAllTextAsync(options.Value.Folder!, "A zip that was copied to the folder's name.");
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         using var inbox = new ExtractInbox(hub.Services, options, TestClock.Shared, NullLogger<ExtractInbox>.Instance);
 
         await inbox.Look(CancellationToken.None);

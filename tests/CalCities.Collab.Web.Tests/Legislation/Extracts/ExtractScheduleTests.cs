@@ -20,14 +20,14 @@ public sealed class ExtractScheduleTests : IAsyncLifetime
     private readonly HttpClient http = new();
     private readonly Dictionary<string, IResult> files = new(StringComparer.Ordinal);
     private readonly List<string> answers = [];
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private WebApplication server = null!;
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");

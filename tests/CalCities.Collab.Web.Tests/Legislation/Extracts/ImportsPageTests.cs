@@ -2,7 +2,6 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -10,7 +9,7 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>Extracts come in through the folder and the page, on the whole program.</summary>
-public sealed class ImportsPageTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed class ImportsPageTests(WholeHost shared) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private readonly ExtractFolder extract = new();
     private WholeHost host = null!;
@@ -20,7 +19,7 @@ public sealed class ImportsPageTests(OneHost shared) : IClassFixture<OneHost>, I
 
     public async ValueTask InitializeAsync()
     {
-        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.Start() : shared.Host;
+        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.Start() : shared;
         admin = await host.Browser(await host.Join(new OwnIds()["admin"], "Administrator", null, Duty.Admin));
     }
 
@@ -28,7 +27,7 @@ public sealed class ImportsPageTests(OneHost shared) : IClassFixture<OneHost>, I
     {
         admin.Dispose();
         extract.Dispose();
-        if (host != shared.Host)
+        if (host != shared)
             await host.DisposeAsync();
     }
 

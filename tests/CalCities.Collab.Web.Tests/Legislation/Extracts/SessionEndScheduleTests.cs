@@ -13,7 +13,7 @@ public sealed class SessionEndScheduleTests
     {
         var cancel = Xunit.TestContext.Current.CancellationToken;
         var (calendar, timer) = (DuringSession.Clock(), new FakeTimeProvider());
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(calendar));
+        await using var hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(calendar));
         await BillImport.Of(hub.Services).Run(ExtractFolder.Original, cancel: cancel);
         var bills = hub.Services.GetRequiredService<BillQueries>();
         var ends = new SessionEnds(hub.Dispatcher, bills, calendar);

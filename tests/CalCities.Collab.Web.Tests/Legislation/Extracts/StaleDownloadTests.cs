@@ -18,7 +18,7 @@ public sealed class StaleDownloadTests : IAsyncLifetime
     private readonly LaterClock clock = new() { Later = Published.AddMinutes(30) - TestClock.Now };
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-stale-");
     private readonly HttpClient http = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private WebApplication server = null!;
     private IOptions<ExtractOptions> options = null!;
     private DateTimeOffset? lastModified;
@@ -28,7 +28,7 @@ public sealed class StaleDownloadTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        hub = await GrainHost.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");

@@ -13,7 +13,7 @@ using Position = CalCities.Collab.Voting.Position;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Hearings as staff, members and followers meet them, on a real hub.</summary>
-public sealed class HearingPagesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class HearingPagesTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string NotListed = "⚠ This committee’s analysis does not list “Support if amended”. "
         + "Such a letter is filed but not listed. League staff haven’t confirmed this for the current session.";

@@ -7,7 +7,7 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>The page of one hearing as staff, members and followers meet it. Each test has a committee of its own.</summary>
-public sealed class HearingReportPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class HearingReportPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly DateOnly Day = California.Day(TestClock.Now);

@@ -12,7 +12,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>A committee's vote, from the room and the extract to followers' pages and mailboxes.</summary>
-public sealed class HearingResultTests : HearingMailHost
+public sealed class HearingResultTests : HearingMailSteps
 {
     private static readonly HearingId Hearing = HearingId.Of(SomeCommittee.Code, Monday);
     private static readonly string Page = $"/hearings/{Hearing}";

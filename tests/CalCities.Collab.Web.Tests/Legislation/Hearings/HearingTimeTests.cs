@@ -6,7 +6,7 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>What staff do on a hearing's page.</summary>
-public sealed class HearingTimeTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class HearingTimeTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly HearingId Later = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(21));

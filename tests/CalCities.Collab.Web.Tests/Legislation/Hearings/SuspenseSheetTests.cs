@@ -9,7 +9,7 @@ using CalCities.Collab.Front;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Suspense day, from staff's sheet to followers' mailboxes.</summary>
-public sealed class SuspenseSheetTests : HearingMailHost
+public sealed class SuspenseSheetTests : HearingMailSteps
 {
     private static readonly string[] Results = ["Do pass", "Do pass as amended", "Held under submission", "Two-year bill"];
     private static readonly string[] Told =

@@ -5,7 +5,7 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Hearings;
 
-public sealed class VoteByTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class VoteByTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly HearingId Hearing = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(30));

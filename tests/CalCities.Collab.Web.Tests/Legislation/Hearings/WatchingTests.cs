@@ -4,13 +4,12 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Front;
 using CalCities.Collab.Live;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Hearings;
 
 /// <summary>A hearing's page, from its first report to its last result.</summary>
-public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
+public sealed class WatchingTests(WholeHost host) : IClassFixture<WholeHost>
 {
     private static readonly BillId First = new("202520260AB1"), Second = new("202520260AB2"), Mine = SomeBills.Number.Id;
     private static HearingId Today => HearingId.Of("CX15", California.Day(TestClock.Now));
@@ -18,7 +17,6 @@ public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task A_watcher_sees_what_is_up_and_how_far_their_bill_is_and_live_ends_with_the_last_result()
     {
-        var host = one.Host;
         var (mayor, staff) = (await host.Join("mayor", "Mayor", "Davis"), await host.Join("staff", "Legislative staff", null, Duty.Staff));
         await host.Do(Mine, new BillCommand.Observe(SomeBills.Observed));
         SeenBill[] file = [.. new[] { First, Second, Mine }.Select((bill, at) => new SeenBill(bill, at + 1, HearingStatus.Set, null))];
@@ -47,7 +45,7 @@ public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
     }
 
     private async Task<bool> IsListedAsLive() =>
-        (await one.Host.Services.GetRequiredService<HearingQueries>().Of(Mine)).Rows.Single().IsLive(TestClock.Now);
+        (await host.Services.GetRequiredService<HearingQueries>().Of(Mine)).Rows.Single().IsLive(TestClock.Now);
 
     private Task Report(MemberId by, BillId bill, MomentKind kind) =>
         Do(by, Today, new HearingCommand.Report(bill, new(kind, null, null, "")));
@@ -55,7 +53,7 @@ public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
     private async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
         where TCommand : class, ICommand
     {
-        Assert.IsType<Outcome.Recorded>(await one.Host.Dispatcher.Execute(Caller.InProcess(by), to, new($"{Guid.NewGuid():N}"), command));
-        await one.Host.CaughtUp(await one.Host.Services.GetRequiredService<RecordQueries>().Head(default));
+        Assert.IsType<Outcome.Recorded>(await host.Dispatcher.Execute(Caller.InProcess(by), to, new($"{Guid.NewGuid():N}"), command));
+        await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(default));
     }
 }

@@ -14,7 +14,7 @@ using Verdict = CalCities.Collab.PolicyAreas.Verdict;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>The week of January 4, 2027, as page, Word file and email.</summary>
-public sealed class WeekOfHearingsTests : HearingMailHost
+public sealed class WeekOfHearingsTests : HearingMailSteps
 {
     private const string Details = "Upon adjournment of Session · Room 447 · Letters";
 

@@ -1,6 +1,5 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Legislators;
 

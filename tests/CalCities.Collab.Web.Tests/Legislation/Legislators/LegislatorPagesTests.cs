@@ -8,7 +8,6 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Counts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;

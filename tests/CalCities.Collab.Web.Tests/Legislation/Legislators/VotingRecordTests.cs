@@ -5,7 +5,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 

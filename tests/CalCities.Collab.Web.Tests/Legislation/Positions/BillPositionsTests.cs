@@ -15,7 +15,7 @@ using Microsoft.AspNetCore.Components;
 namespace CalCities.Collab.Positions;
 
 /// <summary>The positions on a bill's page, as staff, a chair and everyone else meet them, on a real hub.</summary>
-public sealed class BillPositionsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class BillPositionsTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private GroupId eq, board;
     private MemberId staff, president, davis;

@@ -9,7 +9,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.PolicyAreas;
 using CalCities.Collab.Positions.StaffDesk;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Spreadsheets;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -16,7 +16,7 @@ public abstract class SavedSearchCheckerContract : IAsyncLifetime
     private const string Replaced = "AB 9001 was gutted and amended, and now matches your saved search “e-bike”.";
 
     private readonly ExtractFolder folder = new();
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
     private SavedSearchChecker checker = null!;
     private MemberId mayor;
 
@@ -118,7 +118,7 @@ public abstract class SavedSearchCheckerContract : IAsyncLifetime
 
     private async Task Start()
     {
-        hub = await TestHub.Start(ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(DuringSession.Clock()));
+        hub = await GrainHost.Start(ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(DuringSession.Clock()));
         checker = NewChecker();
     }
 

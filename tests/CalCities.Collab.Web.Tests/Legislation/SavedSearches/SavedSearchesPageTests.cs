@@ -2,7 +2,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SavedSearches;

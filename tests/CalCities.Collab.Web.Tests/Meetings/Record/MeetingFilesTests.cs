@@ -5,7 +5,6 @@ using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
@@ -14,10 +13,9 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A meeting's files and static pages from the whole program: what they say, and that a roll call which is hidden until its close is hidden in each of them.</summary>
-public sealed partial class MeetingFilesTests(OneHost one) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed partial class MeetingFilesTests(WholeHost host) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private const string Formula = "=HYPERLINK(\"https://example.org\")";
-    private readonly WholeHost host = one.Host;
     private readonly OwnIds own = new();
     private MemberId chair, ana, ben, follower;
     private int sent;

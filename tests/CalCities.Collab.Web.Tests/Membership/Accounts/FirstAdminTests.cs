@@ -1,7 +1,6 @@
 using System.Net;
 using CalCities.Collab.Front;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 

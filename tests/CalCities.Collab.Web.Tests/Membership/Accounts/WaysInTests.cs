@@ -1,7 +1,6 @@
 using System.Net;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
@@ -11,9 +10,9 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Accounts;
 
 /// <summary>Coming in as a person does, through the pages of the whole program and a mail server.</summary>
-public sealed partial class WaysInTests(WaysInHost shared) : IClassFixture<WaysInHost>, IAsyncLifetime
+public sealed partial class WaysInTests(LeagueWithAdmin shared) : IClassFixture<LeagueWithAdmin>, IAsyncLifetime
 {
-    private readonly WaysInHost hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
+    private readonly LeagueWithAdmin hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
     private readonly OwnIds ids = new();
     private MailServer mail = null!;
     private WholeHost host = null!;

@@ -6,7 +6,7 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Cities;
 
-public sealed class CityPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class CityPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly CityId Davis = new("davis");
 

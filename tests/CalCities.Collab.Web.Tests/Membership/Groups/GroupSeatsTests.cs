@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Groups;
 
 /// <summary>A group's page as its appointing officers, the league's staff and everyone else meet it.</summary>
-public sealed class GroupSeatsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class GroupSeatsTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly BodyRules OfANewGroup = BodyRules.OfTheLeague with { Quorum = QuorumRule.MajorityOfFilledSeats };
 

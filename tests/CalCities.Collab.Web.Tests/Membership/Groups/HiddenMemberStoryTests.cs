@@ -30,7 +30,7 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
     private static readonly RoundId Round = new("committees");
     private static readonly MeetingId Gathering = new("quillwort-winter");
 
-    private readonly MailingHost hub = new();
+    private readonly EmailLeague hub = new();
     private readonly List<ReceivedMail> mails = [];
     private MemberId her, chair, divisionChair, staff;
     private int markers;
@@ -53,7 +53,7 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         chair = await hub.Host.Join("colusa-mayor", "Mayor", "Colusa", Duty.None, (Caucus, Role.Chair));
         divisionChair = await hub.Host.Join("galt-mayor", "Mayor", "Galt", Duty.None, (Valley, Role.Chair));
         staff = await hub.Host.Join("staff", "Legislative Advocate", null, Duty.Staff);
-        await hub.Get<IAccountBook>().Save([(her, MailingHost.AddressOf(her))]);
+        await hub.Get<IAccountBook>().Save([(her, EmailLeague.AddressOf(her))]);
         await hub.Get<AccountDirectory>().NoteInvited(her, Now);
         await Inbox.Choose(MailChoices.Usual with { Assistant = Assistant, QuietFrom = 0, QuietUntil = 0 });
         await hub.QueueDue();
@@ -83,11 +83,11 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         await HerCalendarFileKeepsAnIdOfItsOwn();
 
         mails.Clear();
-        await Inbox.NameCaucus(Caucus.Value, OutgoingMail.IdOf(MailingHost.AddressOf(her)));
+        await Inbox.NameCaucus(Caucus.Value, OutgoingMail.IdOf(EmailLeague.AddressOf(her)));
         await hub.Do(chair, new MeetingId("quillwort-spring"), Schedule(Caucus, "Spring gathering"));
         await Deliver();
 
-        Assert.Equal([MailingHost.AddressOf(her)], from mail in mails where NamesTheCaucus(Whole(mail)) select mail.To);
+        Assert.Equal([EmailLeague.AddressOf(her)], from mail in mails where NamesTheCaucus(Whole(mail)) select mail.To);
         Assert.True(NamesTheCaucus(await HerCalendar()));
     }
 
@@ -119,7 +119,7 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         await Deliver();
 
         using var visitor = await hub.Host.Browser(null);
-        using var asked = await visitor.Submit("/signin", "/signin/mail", ("email", MailingHost.AddressOf(her)),
+        using var asked = await visitor.Submit("/signin", "/signin/mail", ("email", EmailLeague.AddressOf(her)),
             ("returnUrl", $"/groups/{Caucus}"));
         await Collect(mail => mail.Text.Contains("/signin/link/", StringComparison.Ordinal));
     }
@@ -188,9 +188,9 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
     /// <summary>Anyone can send these in her name. An outsider who guesses a meeting's id learns nothing of it either.</summary>
     private async Task WriteToTheHub()
     {
-        await hub.Get<IAccountBook>().Save([(divisionChair, MailingHost.AddressOf(divisionChair))]);
+        await hub.Get<IAccountBook>().Save([(divisionChair, EmailLeague.AddressOf(divisionChair))]);
         var invitation = mails.Last(mail => mail.To == Assistant);
-        foreach (var address in new[] { her, divisionChair }.Select(MailingHost.AddressOf))
+        foreach (var address in new[] { her, divisionChair }.Select(EmailLeague.AddressOf))
         {
             using var answer = invitation.Respond("ACCEPTED", address);
             var entry = answer.BodyParts.OfType<MimeKit.TextPart>().Last();
@@ -277,7 +277,7 @@ public sealed class HiddenMemberStoryTests : IAsyncLifetime
         var title = $"Marker {++markers}.";
         await hub.Do(divisionChair, new MeetingId($"marker-{markers}"), Schedule(Valley, title));
         await hub.QueueDue();
-        foreach (var address in new[] { MailingHost.AddressOf(her), Assistant })
+        foreach (var address in new[] { EmailLeague.AddressOf(her), Assistant })
             await Collect(mail => mail.To == address && mail.Subject.Contains(title, StringComparison.Ordinal));
     }
 

@@ -25,7 +25,7 @@ namespace CalCities.Collab.Groups;
 /// A council member joins a caucus of the demonstration, writes, meets and votes there. Then every way out is read by an outsider and by
 /// her city's clerk, who must find no link between the two, and by the caucus's chair, who shows that the test looks in the right places.
 /// </summary>
-public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class HiddenSeatLeakTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private const string Outsider = "cs-member-02", Secret = "quillwort";
 
@@ -95,7 +95,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
             Assert.All([$"{Thread.Stream}", $"{Held.Stream}", Secret], word => Assert.Contains(word, whole, StringComparison.Ordinal));
 
         await hub.CaughtUp();
-        using var browser = await hub.BrowserAs(her);
+        using var browser = await hub.Browser(her);
         using var inbox = new HtmlParser().ParseDocument(await Get(browser, "/inbox"));
         var told = inbox.QuerySelectorAll("a[href='/me/record'] b").Select(notice => notice.TextContent.Trim()).ToList();
         Assert.Equal(4, told.Count);
@@ -151,7 +151,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         async Task<List<string>> AppointersOfHer(MemberId reader)
         {
             List<string> found = [];
-            await using var client = await HubSession.With(hub.Address, await hub.CookiesOf(reader)).Connect(Cancel);
+            await using var client = await HubSession.With(hub.Address, await hub.Cookies(reader)).Connect(Cancel);
             foreach (var stream in new[] { committee.Stream, meeting.Stream })
             {
                 await foreach (var message in client.Follow(stream, 0, Cancel).TakeWhile(message => message.Type is "event" or "hidden"))
@@ -221,7 +221,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
         {
             var mayor = await hub.Join("mayor-by-the-sea", "Mayor", home, Duty.None);
             await hub.CaughtUp();
-            using var own = await hub.BrowserAs(mayor);
+            using var own = await hub.Browser(mayor);
             using var page = await own.Read("/year");
             var all = await hub.Services.GetRequiredService<YearReader>().Read(2026, Cancel);
             return $"{all!.Cities.Single(row => row.City.Name == home)} {page.QuerySelector("main table")!.TextContent}";
@@ -290,7 +290,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     /// <summary>The places about the caucus that name her, and the places about her that name the caucus.</summary>
     private async Task<HashSet<string>> WhereSheIsFound(MemberId reader)
     {
-        using var browser = await hub.BrowserAs(reader);
+        using var browser = await hub.Browser(reader);
         using var program = await hub.ProgramOf(reader.Value, mayWrite: false);
         var key = await hub.Services.GetRequiredService<FeedKeys>().Of(reader);
         string[] ofMeeting =
@@ -326,7 +326,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
                 found.Add("receipt");
         }
 
-        await using var client = await HubSession.With(hub.Address, await hub.CookiesOf(reader)).Connect(Cancel);
+        await using var client = await HubSession.With(hub.Address, await hub.Cookies(reader)).Connect(Cancel);
         foreach (var stream in new[] { caucus.Stream, her.Stream, Thread.Stream, Held.Stream, Coming.Stream, Election.Stream })
         {
             await foreach (var message in client.Follow(stream, 0, Cancel).TakeWhile(message => message.Type is "event" or "hidden"))
@@ -346,7 +346,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     /// <summary>The places where an outsider reads the title of the meeting that was held.</summary>
     private async Task<List<string>> WhereItsMeetingIsFound()
     {
-        using var browser = await hub.BrowserAs(new(Outsider));
+        using var browser = await hub.Browser(new(Outsider));
         using var program = await hub.ProgramOf(Outsider, mayWrite: false);
         var key = await hub.Services.GetRequiredService<FeedKeys>().Of(new(Outsider));
         string[] places =
@@ -370,7 +370,7 @@ public sealed class HiddenSeatLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     private async Task<string> Download(MemberId by, string page, params (string, string)[] limits)
     {
         await hub.CaughtUp();
-        using var browser = await hub.BrowserAs(by);
+        using var browser = await hub.Browser(by);
         using var answer = await browser.Submit(page, $"{page}/download", limits);
         await using var zip = await ZipArchive.CreateAsync(
             new MemoryStream(await answer.Content.ReadAsByteArrayAsync(Cancel)), ZipArchiveMode.Read, false, null, Cancel);

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace CalCities.Collab.Groups;
 
 /// <summary>Who can join, on the members' page of a group, and what an upgrade adds to an older league.</summary>
-public sealed class JoiningPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class JoiningPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly GroupId Clerks = new("city-clerks"), Coast = new("coastal-cities-group"), Latino = new("latino");
 

@@ -4,7 +4,7 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab.Groups;
 
 /// <summary>A colleague saves while a group's settings are open.</summary>
-public sealed class SettingFormsTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class SettingFormsTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string Rules = "form[aria-label='How it meets and votes']", Name = "form[aria-label='Name']";
 

@@ -23,7 +23,7 @@ public sealed class BellTests : BunitContext, IOutgoingGrainCallFilter
     [Fact]
     public async Task The_bell_outlasts_the_host_that_held_its_read_marks_and_counts_again()
     {
-        await using var hub = await TestHub.Start(configure: host => host.Services.AddSingleton<IOutgoingGrainCallFilter>(this));
+        await using var hub = await GrainHost.Start(configure: host => host.Services.AddSingleton<IOutgoingGrainCallFilter>(this));
         var topics = new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance);
         Services.AddSingleton(topics).AddSingleton(hub.Dispatcher).AddSingleton(hub.Grains).AddQueries(hub.Services);
         Services.AddSingleton(TestClock.Shared).AddSingleton<InboxReader>().AddSingleton<Outage>().AddScoped<CircuitLine>();

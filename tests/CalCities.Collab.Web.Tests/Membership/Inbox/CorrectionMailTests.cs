@@ -9,7 +9,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Inbox;
 
-public sealed class CorrectionMailTests : HearingMailHost
+public sealed class CorrectionMailTests : HearingMailSteps
 {
     private const string Taken = "The league took a position on AB 1.", TakenBack = $"An earlier notice was taken back: “{Taken}”";
 

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>How much of a debate reaches a member by email.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class FollowingByEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class FollowingByEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Correction = "Correction: Friday.";
 

@@ -6,7 +6,6 @@ using CalCities.Collab.Ledger;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Floor;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,9 +15,9 @@ using MimeKit;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>Mails of the inbox through the whole program: from a post to the file that another program sends, and out of them again by one press.</summary>
-public sealed class InboxMailTests(InboxMailTests.PickupHost shared) : IClassFixture<InboxMailTests.PickupHost>, IAsyncLifetime
+public sealed class InboxMailTests(InboxMailTests.PickupLeague shared) : IClassFixture<InboxMailTests.PickupLeague>, IAsyncLifetime
 {
-    private readonly PickupHost hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
+    private readonly PickupLeague hub = OwnHubAttribute.IsOnThisTest ? new() : shared;
     private readonly OwnIds own = new();
     private DirectoryInfo pickup = null!;
     private WholeHost host = null!;
@@ -260,7 +259,7 @@ public sealed class InboxMailTests(InboxMailTests.PickupHost shared) : IClassFix
     private Task QueueDue() => host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
 
     /// <summary>A test that reads the folder needs a host of its own.</summary>
-    public sealed class PickupHost : IAsyncLifetime
+    public sealed class PickupLeague : IAsyncLifetime
     {
         public DirectoryInfo Pickup { get; } = Directory.CreateTempSubdirectory("collab-pickup-");
 

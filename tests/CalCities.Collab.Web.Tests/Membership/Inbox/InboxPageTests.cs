@@ -14,7 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>The inbox, its bell and what one follows, over a real hub.</summary>
-public sealed class InboxPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class InboxPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string
         Titles = "ul[aria-label=Notifications] b",

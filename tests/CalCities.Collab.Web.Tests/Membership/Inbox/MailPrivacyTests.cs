@@ -12,8 +12,8 @@ namespace CalCities.Collab.Inbox;
 /// A group debates at random while seats, accounts and posts come and go. After each step, every email that could still be waiting is
 /// written, and compared with a model of who may read which words.
 /// </summary>
-[Collection(nameof(MailingHost))]
-public sealed class MailPrivacyTests(MailingHost hub)
+[Collection(nameof(EmailLeague))]
+public sealed class MailPrivacyTests(EmailLeague hub)
 {
     private readonly Dictionary<string, ThreadId> standing = new(StringComparer.Ordinal);
     private readonly List<(ThreadId Thread, PostId Id, MemberId Author, string Word)> posts = [];

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Members;
 
-public sealed class DirectoryTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class DirectoryTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string OfDavis = "Davis Yolo County · Sacramento Valley";
     private const string OfCanada = "La Cañada Flintridge Los Angeles County · Not a member City Manager";

@@ -10,7 +10,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Notices;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;

@@ -1,6 +1,5 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Identity;

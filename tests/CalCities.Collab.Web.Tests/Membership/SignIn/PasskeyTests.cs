@@ -4,18 +4,16 @@ using System.Text.Json;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SignIn;
 
 /// <summary>What a device may answer, and what it may not, on the whole program. A browser would hold back most wrong answers; whoever drives the hub by hand does not.</summary>
-public sealed class PasskeyTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed class PasskeyTests(WholeHost host) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private const string Failed = "/signin?problem=PasskeyFailed", NotKept = "/me?problem=PasskeyNotKept", Added = "/me?done=passkey-added";
 
-    private readonly WholeHost host = shared.Host;
     private readonly string clerkId = $"clerk-{Guid.NewGuid():N}", mayorId = $"mayor-{Guid.NewGuid():N}";
     private Authenticator device = null!;
 

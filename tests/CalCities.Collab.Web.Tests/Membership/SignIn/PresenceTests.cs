@@ -76,7 +76,7 @@ public sealed class PresenceTests
     [Fact]
     public async Task Someone_is_here_as_long_as_their_session_holds_and_they_have_standing()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         var member = await hub.Join("m1", "Mayor", "Davis");
         var access = hub.Grains.GetGrain<IAccessGrain>("m1");
         var credential = await access.Begin("A browser", "test");

@@ -1,6 +1,5 @@
 using System.Net;
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;

@@ -4,13 +4,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace CalCities.Collab.SignIn;
 
-public sealed class SignInTests
+public sealed class SignInTests(SmallDemo host) : IClassFixture<SmallDemo>
 {
     [Fact, Everyday]
     public async Task Someone_signed_out_is_sent_to_sign_in_and_comes_back_to_the_page_they_asked_for()
     {
-        await using var host = await ShellHost.Start();
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
 
         using var asked = await browser.Open("/access/../me?tab=1");
         Assert.Equal("/signin?returnUrl=%2Fme%3Ftab%3D1", asked.Headers.Location!.PathAndQuery);
@@ -26,8 +25,7 @@ public sealed class SignInTests
     [Fact]
     public async Task The_cookie_is_out_of_reach_of_scripts_and_of_other_sites_forms()
     {
-        await using var host = await ShellHost.Start();
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var signedIn = await browser.Submit("/signin", "/signin/demo", ("persona", "eq-chair"));
 
         var cookie = signedIn.Headers.GetValues("Set-Cookie").Single(c => c.StartsWith("collab=", StringComparison.Ordinal));
@@ -37,8 +35,7 @@ public sealed class SignInTests
     [Fact]
     public async Task Signing_out_ends_it()
     {
-        await using var host = await ShellHost.Start();
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         await browser.Submit("/signin", "/signin/demo", ("persona", "eq-chair"));
         using var inside = await browser.Open("/access");
         Assert.Contains("Your account: Mayor, Davis", await inside.Text(), StringComparison.Ordinal);
@@ -52,8 +49,7 @@ public sealed class SignInTests
     [Fact]
     public async Task Nobody_signs_in_as_a_persona_that_is_not_there()
     {
-        await using var host = await ShellHost.Start();
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var answer = await browser.Submit("/signin", "/signin/demo", ("persona", "eq-member-41"));
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
@@ -63,8 +59,8 @@ public sealed class SignInTests
     [Fact]
     public async Task A_hub_that_is_no_demonstration_has_no_personas()
     {
-        await using var host = await ShellHost.Start(("Demo:Enabled", "false"));
-        using var browser = host.Browser();
+        await using var realHub = await WholeHost.Start();
+        using var browser = await realHub.Browser(null);
         var page = await browser.GetStringAsync(new Uri("/signin", UriKind.Relative), TestContext.Current.CancellationToken);
 
         Assert.DoesNotContain("Try it as", page, StringComparison.Ordinal);

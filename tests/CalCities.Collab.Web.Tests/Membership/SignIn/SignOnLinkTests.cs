@@ -3,7 +3,6 @@ using AngleSharp.Dom;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,4 @@
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SignIn;

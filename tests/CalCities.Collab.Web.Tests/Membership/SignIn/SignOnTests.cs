@@ -2,7 +2,6 @@ using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Identity;

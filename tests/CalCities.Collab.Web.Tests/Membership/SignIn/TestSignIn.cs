@@ -8,7 +8,7 @@ namespace CalCities.Collab.SignIn;
 /// <summary>Signs a test's pages in as a browser would be: with a session that the hub has begun.</summary>
 public static class TestSignIn
 {
-    public static Task SignIn(this TestHub hub, BunitAuthorizationContext pages, MemberId member, string? name = null) => hub.Grains.SignIn(pages, member, name);
+    public static Task SignIn(this GrainHost hub, BunitAuthorizationContext pages, MemberId member, string? name = null) => hub.Grains.SignIn(pages, member, name);
 
     public static async Task SignIn(this IGrainFactory grains, BunitAuthorizationContext pages, MemberId member, string? name = null)
     {

@@ -2,7 +2,6 @@ using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -70,7 +69,7 @@ public sealed class SmallLeagueOnPostgres : SmallLeague
     private readonly PostgresFixture database = new();
 
     protected override string[] Settings =>
-        [$"--ConnectionStrings:Hub={TestHub.WithFewConnections(database.ConnectionString)}", $"--Cluster:SiloPort={Ports.Reserve()}"];
+        [$"--ConnectionStrings:Hub={GrainHost.WithFewConnections(database.ConnectionString)}", $"--Cluster:SiloPort={Ports.Reserve()}"];
 
     public override async ValueTask InitializeAsync()
     {

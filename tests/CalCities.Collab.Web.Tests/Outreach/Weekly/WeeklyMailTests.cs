@@ -21,7 +21,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Weekly;
 
 /// <summary>The week that begins on December 28, 2026, and its email on January 4, through a real mail server.</summary>
-public sealed class WeeklyMailTests : HearingMailHost
+public sealed class WeeklyMailTests : HearingMailSteps
 {
     private const string Subject = "Street trees: grants";
 

@@ -1,20 +1,17 @@
 using CalCities.Collab.Front;
-using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.CommonNames;
 
-public sealed class CommonNamesPageTests(OneHost shared) : IClassFixture<OneHost>
+public sealed class CommonNamesPageTests(WholeHost host) : IClassFixture<WholeHost>
 {
     private const string Address = "/admin/common-names", Names = "ul[aria-label=Names] b";
-
-    private WholeHost Host => shared.Host;
 
     [Fact]
     public async Task Staff_add_a_name_once_and_every_member_reads_it()
     {
-        using var staff = await Host.Browser(await Host.Join("adder", "Staff", null, Duty.Staff));
-        using var mayor = await Host.Browser(await Host.Join("mayor", "Mayor", "Davis"));
+        using var staff = await host.Browser(await host.Join("adder", "Staff", null, Duty.Staff));
+        using var mayor = await host.Browser(await host.Join("mayor", "Mayor", "Davis"));
 
         var refused = await staff.Press(await staff.Read(Address), "Add this name", ("name", "ceqa"), ("meanings", "review"));
         Assert.Equal([CommonNameRefusals.AlreadyListed.Sentence], refused.Says("details[open] .refusal"));
@@ -31,8 +28,8 @@ public sealed class CommonNamesPageTests(OneHost shared) : IClassFixture<OneHost
     [Fact]
     public async Task Each_change_counts_for_searches_at_once_and_can_be_undone()
     {
-        using var staff = await Host.Browser(await Host.Join("editor", "Staff", null, Duty.Staff));
-        var queries = Host.Services.GetRequiredService<CommonNameQueries>();
+        using var staff = await host.Browser(await host.Join("editor", "Staff", null, Duty.Staff));
+        var queries = host.Services.GetRequiredService<CommonNameQueries>();
 
         var page = await staff.Press(await staff.Read($"{Address}?id=start.1"), "Save", ("meanings", "second unit"));
         Assert.Equal(["second unit"], await MeaningsOf("ADU"));
@@ -47,6 +44,6 @@ public sealed class CommonNamesPageTests(OneHost shared) : IClassFixture<OneHost
     }
 
     private async Task<string[]> MeaningsOf(string name) =>
-        [.. (await Host.Services.GetRequiredService<CommonNameQueries>().All(TestContext.Current.CancellationToken))
+        [.. (await host.Services.GetRequiredService<CommonNameQueries>().All(TestContext.Current.CancellationToken))
             .Where(one => one.Name == name).SelectMany(one => one.Meanings)];
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.WebSockets;
-using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;

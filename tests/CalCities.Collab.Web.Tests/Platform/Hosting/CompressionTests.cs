@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Hosting;

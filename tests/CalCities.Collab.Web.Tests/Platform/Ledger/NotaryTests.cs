@@ -4,7 +4,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Record;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Ledger;
 
 /// <summary>The ledger of a whole host, as members and the public meet it.</summary>
-public sealed class NotaryTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed class NotaryTests(WholeHost shared) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private readonly LaterClock clock = new() { Later = TimeSpan.FromDays(-1) };
     private readonly string folder = Directory.CreateTempSubdirectory("collab-ledger-").FullName;
@@ -26,7 +25,7 @@ public sealed class NotaryTests(OneHost shared) : IClassFixture<OneHost>, IAsync
 
     public async ValueTask InitializeAsync()
     {
-        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.StartWith(all => all.AddSingleton<TimeProvider>(clock)) : shared.Host;
+        host = OwnHubAttribute.IsOnThisTest ? await WholeHost.StartWith(all => all.AddSingleton<TimeProvider>(clock)) : shared;
         earlierRows = (await Ledger()).Rows.Count;
         body = await SittingBody.On(host, TallyPolicy.AfterClose);
         clerk = await host.Join($"{body.Group}-clerk", "Clerk", null, Duty.Clerk);
@@ -36,7 +35,7 @@ public sealed class NotaryTests(OneHost shared) : IClassFixture<OneHost>, IAsync
     public async ValueTask DisposeAsync()
     {
         member.Dispose();
-        if (host != shared.Host)
+        if (host != shared)
             await host.DisposeAsync();
         Directory.Delete(folder, recursive: true);
     }

@@ -10,8 +10,8 @@ using Microsoft.Extensions.Time.Testing;
 namespace CalCities.Collab.Live;
 
 /// <summary>The followed topics on real hosts: silo, dispatcher, log, indexes.</summary>
-public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHost shared)
-    : IClassFixture<PostgresFixture>, IClassFixture<RealHostTests.LiveHost>
+public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.WithLiveTopics hub)
+    : IClassFixture<PostgresFixture>, IClassFixture<RealHostTests.WithLiveTopics>
 {
     private readonly OwnIds own = new();
 
@@ -21,7 +21,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task A_page_shows_its_own_post_with_the_answer_and_another_page_shows_it_with_the_notice()
     {
-        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
@@ -38,7 +37,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task A_grain_that_moves_is_followed_again()
     {
-        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var hers = await Watch(live, vice);
@@ -52,7 +50,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task A_seat_that_is_vacated_takes_the_private_thread_from_the_page()
     {
-        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         await using var hers = await Watch(Live(hub), vice);
         Assert.Equal("Wildfire", hers.View?.Head?.Title);
@@ -68,7 +65,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task A_list_holds_the_pages_own_post_within_two_seconds()
     {
-        var hub = shared.Hub;
         var (chair, _) = await Committee(hub);
         var queries = hub.Services.GetRequiredService<ThreadQueries>();
         await using var list = await Live(hub).WatchIndex(
@@ -86,7 +82,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task What_nobody_watches_is_let_go_and_what_is_watched_again_follows_anew()
     {
-        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var clock = new FakeTimeProvider();
         var live = new LiveTopics(new ClusterSource(hub.Grains), clock, NullLogger<LiveTopics>.Instance);
@@ -109,7 +104,6 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     [Fact]
     public async Task Who_is_here_shows_to_the_others()
     {
-        var hub = shared.Hub;
         var (chair, vice) = await Committee(hub);
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
@@ -153,16 +147,16 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>A host with the followed topics as the program has them.</summary>
-    private static Task<TestHub> Start(string? database = null) =>
-        TestHub.Start(database, builder => builder.AddLive(), ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+    private static Task<GrainHost> Start(string? database = null) =>
+        GrainHost.Start(database, builder => builder.AddLive(), ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
-    private static LiveTopics Live(TestHub hub) => hub.Services.GetRequiredService<LiveTopics>();
+    private static LiveTopics Live(GrainHost hub) => hub.Services.GetRequiredService<LiveTopics>();
 
     private Task<Watch<ThreadView>> Watch(LiveTopics live, MemberId member) =>
         live.Watch(Wildfire, member, Take, cancel: Cancel);
 
     /// <summary>A committee with a chair, a vice chair and a thread of its own.</summary>
-    private async Task<(MemberId Chair, MemberId Vice)> Committee(TestHub hub)
+    private async Task<(MemberId Chair, MemberId Vice)> Committee(GrainHost hub)
     {
         var eq = await hub.Found(Eq.Value, "Environmental Quality");
         var chair = await hub.Join(own["eq-chair"], "Mayor", "Davis", Duty.None, (eq, Role.Chair));
@@ -172,7 +166,7 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
         return (chair, vice);
     }
 
-    private async Task<Outcome.Recorded> Post(TestHub hub, MemberId by, string id) => Assert.IsType<Outcome.Recorded>(
+    private async Task<Outcome.Recorded> Post(GrainHost hub, MemberId by, string id) => Assert.IsType<Outcome.Recorded>(
         await hub.Dispatcher.Execute(by, Wildfire, new($"post-{id}"), new ThreadCommand.Post(new PostId(id), null, null, Stance.None, id, []), Cancel));
 
     private static Task Take(Action step)
@@ -183,12 +177,5 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.LiveHo
 
     private static Task Until(Func<bool> reached) => MemoryLog.Until(reached);
 
-    public sealed class LiveHost : IAsyncLifetime
-    {
-        public TestHub Hub { get; private set; } = null!;
-
-        public async ValueTask InitializeAsync() => Hub = await Start();
-
-        public ValueTask DisposeAsync() => Hub.DisposeAsync();
-    }
+    public sealed class WithLiveTopics() : GrainHost(configure: builder => builder.AddLive());
 }

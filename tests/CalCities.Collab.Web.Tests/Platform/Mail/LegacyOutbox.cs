@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Security;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 

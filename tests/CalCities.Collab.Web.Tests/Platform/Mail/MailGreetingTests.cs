@@ -1,5 +1,4 @@
 using CalCities.Collab.Admin;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

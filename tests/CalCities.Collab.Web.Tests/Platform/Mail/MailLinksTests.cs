@@ -1,4 +1,3 @@
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.Configuration;
 

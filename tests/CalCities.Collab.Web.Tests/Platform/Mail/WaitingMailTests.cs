@@ -1,5 +1,4 @@
 using System.Net;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,3 @@
-using CalCities.Collab.Api.V1;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,13 +10,13 @@ internal static class DemoDownloads
     /// <summary>A filing is served as it was uploaded.</summary>
     private const string Upload = "/fppc/{number}.pdf";
 
-    public static IEnumerable<string> Addresses(ApiHub hub, string ending) =>
+    public static IEnumerable<string> Addresses(SmallDemo hub, string ending) =>
         from endpoint in hub.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
         let route = endpoint.RoutePattern.RawText!
         where Path.GetExtension(route) == ending && route != Upload
         select AddressOf(route);
 
-    public static async Task<byte[]> Get(ApiHub hub, string address)
+    public static async Task<byte[]> Get(SmallDemo hub, string address)
     {
         using var browser = await hub.BrowserOf(ReaderOf(address));
         using var answer = await browser.Open(address);

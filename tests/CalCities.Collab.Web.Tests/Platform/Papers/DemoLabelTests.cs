@@ -1,10 +1,9 @@
-using CalCities.Collab.Api.V1;
 using DocumentFormat.OpenXml.Packaging;
 using Microsoft.Extensions.Configuration;
 
 namespace CalCities.Collab.Papers;
 
-public sealed partial class DemoLabelTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed partial class DemoLabelTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private const string Label = "Made up for a demonstration";
 

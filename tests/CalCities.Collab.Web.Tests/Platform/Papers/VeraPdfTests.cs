@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Xml.Linq;
-using CalCities.Collab.Api.V1;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Front;
 using CalCities.Collab.Meetings;
@@ -12,7 +11,7 @@ namespace CalCities.Collab.Papers;
 
 /// <summary>veraPDF checks the hub's PDFs against PDF/UA-1. The files stay in artifacts/pdf, to be looked at.</summary>
 [Long]
-public sealed class VeraPdfTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class VeraPdfTests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private readonly string validator = Needs.Program("veraPDF (verapdf on conda-forge), or micromamba for ./test.sh --long", "verapdf");
 

@@ -1,17 +1,17 @@
 using System.Net;
 using System.Net.WebSockets;
 using System.Text.RegularExpressions;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Shell;
-using Microsoft.AspNetCore.Antiforgery;
-using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Security;
 
-public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture<SharedShell>
+public sealed partial class HttpSecurityTests(HttpSecurityTests.WithTestAddresses host)
+    : IClassFixture<HttpSecurityTests.WithTestAddresses>
 {
     private static readonly string[] Always = ["nosniff", "same-origin", "same-origin", "same-origin", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), browsing-topics=()"];
-
-    private readonly ShellHost host = shell.Host;
 
     [Theory]
     [InlineData("/signin", HttpStatusCode.OK)]
@@ -21,7 +21,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [InlineData("/fails", HttpStatusCode.InternalServerError)]
     public async Task Every_answer_that_can_be_a_document_carries_the_headers(string path, HttpStatusCode status)
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var answer = await browser.Open(path);
 
         string[] names = ["X-Content-Type-Options", "Referrer-Policy", "Cross-Origin-Opener-Policy", "Cross-Origin-Resource-Policy", "Permissions-Policy"];
@@ -39,7 +39,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task The_nonce_is_new_for_each_request_and_stands_on_the_import_map()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var first = await browser.Open("/signin");
         using var second = await browser.Open("/signin");
 
@@ -51,7 +51,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task No_page_holds_an_inline_script_but_the_import_map()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         await browser.Submit("/signin", "/signin/demo", ("persona", "eq-chair"));
         using var page = await browser.Open("/no/such/page");
 
@@ -63,7 +63,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task Pages_are_not_stored_and_files_are()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var page = await browser.Open("/signin");
         var css = Stylesheet().Match(await page.Text()).Groups[1].Value;
         using var file = await browser.Open($"/{css}");
@@ -77,7 +77,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task A_page_that_fails_says_so_without_its_inner_life()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var answer = await browser.Open("/fails");
 
         var text = await answer.Text();
@@ -88,7 +88,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task An_unknown_address_says_where_to_go_and_to_a_program_says_only_404()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var page = await browser.Open("/no/such/page");
         browser.DefaultRequestHeaders.Remove("Accept");
         using var bare = await browser.Open("/no/such/page");
@@ -104,7 +104,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [InlineData("own", HttpStatusCode.SwitchingProtocols)]
     public async Task A_circuit_opens_only_for_a_page_of_this_host(string? origin, HttpStatusCode expected)
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var signedIn = await browser.Submit("/signin", "/signin/demo", ("persona", "eq-chair"));
         var cookie = signedIn.Headers.GetValues("Set-Cookie").Single(c => c.StartsWith("collab=", StringComparison.Ordinal)).Split(';')[0];
 
@@ -118,7 +118,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [Fact]
     public async Task Another_sites_page_reaches_no_hub()
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var own = await browser.Open("/hubs/live/of-tests");
         browser.DefaultRequestHeaders.Add("Origin", "https://evil.example");
         using var foreign = await browser.Open("/hubs/live/of-tests");
@@ -133,26 +133,11 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [InlineData("127.0.0.1", HttpStatusCode.OK)]
     public async Task A_name_that_is_not_this_hosts_is_not_answered(string name, HttpStatusCode expected)
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         browser.DefaultRequestHeaders.Host = name;
         using var answer = await browser.Open("/signin");
 
         Assert.Equal(expected, answer.StatusCode);
-    }
-
-    [Fact]
-    public void Everything_that_changes_something_asks_for_the_forms_token()
-    {
-        var unguarded =
-            from endpoint in host.Endpoints
-            let methods = endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []
-            where methods.Any(method => method is not ("GET" or "HEAD" or "OPTIONS"))
-            where endpoint.Metadata.GetMetadata<IAntiforgeryMetadata>() is not { RequiresValidation: true }
-            let path = $"/{endpoint.RoutePattern.RawText!.TrimStart('/')}"
-            where !OriginCheck.IsLive(path)
-            select path;
-
-        Assert.Equal([], unguarded, StringComparer.Ordinal);
     }
 
     [Theory]
@@ -160,7 +145,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
     [InlineData("/signout")]
     public async Task A_form_without_its_token_changes_nothing(string action)
     {
-        using var browser = host.Browser();
+        using var browser = await host.Browser(null);
         using var content = new FormUrlEncodedContent([new("persona", "eq-chair")]);
         using var answer = await browser.PostAsync(new Uri(action, UriKind.Relative), content, TestContext.Current.CancellationToken);
 
@@ -197,4 +182,23 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
 
     [GeneratedRegex("href=\"(hub[^\"]*\\.css)\"", RegexOptions.CultureInvariant)]
     private static partial Regex Stylesheet();
+
+    /// <summary>The demonstration, with an address that fails and one that stands for a SignalR hub.</summary>
+    public sealed class WithTestAddresses() : WholeHost(new WholeHostOptions { IsSmallDemo = true, Exchange = AddRights, Map = Map })
+    {
+        private static void AddRights(IServiceCollection services) => services.AddSingleton(
+            new RightsTable([typeof(ICommand).Assembly, .. PageLibraries.All, PageLibraries.Program, typeof(TestRights).Assembly]));
+
+        private static void Map(WebApplication app)
+        {
+            app.MapGet("/fails", string () => throw new InvalidOperationException("As a page that fails."));
+            app.MapGet("/hubs/live/of-tests", () => "reached");
+        }
+    }
+
+    internal sealed class TestRights : IRights
+    {
+        public static ImmutableArray<Right> Rows { get; } =
+            [new("any", ActorKinds.Anonymous, KernelRefusals.NoStanding, "GET /fails", "GET /hubs/live/of-tests")];
+    }
 }

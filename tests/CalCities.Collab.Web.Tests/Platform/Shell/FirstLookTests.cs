@@ -3,24 +3,21 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Shell;
 
 /// <summary>What the server's HTML of a live page holds, for a browser that runs no script.</summary>
-public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
+public sealed class FirstLookTests(WholeHost host) : IClassFixture<WholeHost>
 {
-    private WholeHost Host => one.Host;
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task A_thread_is_read_in_the_HTML_which_is_never_kept_and_marks_nothing_as_read()
     {
         var (thread, member) = await Discuss("water", "Davis");
-        using var browser = await Host.Browser(member);
+        using var browser = await host.Browser(member);
 
         var page = await browser.FirstLook($"/threads/{thread}");
 
@@ -28,7 +25,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
         Assert.Equal("Between us <b>only</b>.", page.QuerySelector(".post .words")!.TextContent.Trim());
         using var answer = await browser.Open($"/threads/{thread}");
         Assert.True(answer.Headers.CacheControl!.NoStore);
-        var marks = await Host.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value).ReadIn([thread]);
+        var marks = await host.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value).ReadIn([thread]);
         Assert.False(marks[thread].Contains(2));
     }
 
@@ -36,7 +33,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     public async Task A_thread_that_one_may_not_see_reads_like_one_that_is_not_there()
     {
         var (thread, _) = await Discuss("power", "Arcata");
-        using var outsider = await Host.Browser(await Host.Join("outsider", "Mayor", "Biggs"));
+        using var outsider = await host.Browser(await host.Join("outsider", "Mayor", "Biggs"));
 
         Assert.Equal(await Told("never"), await Told(thread.Value));
 
@@ -56,7 +53,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
     {
         Needs.ReleaseBuild();
-        using var browser = await Host.Browser(await Host.Join($"reader-of-{page[1..]}", "Mayor", "Colusa"));
+        using var browser = await host.Browser(await host.Join($"reader-of-{page[1..]}", "Mayor", "Colusa"));
         using var answer = await browser.Open(page);
         var html = await new HtmlParser().ParseDocumentAsync(await answer.Text(), Cancel);
 
@@ -67,7 +64,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
         var named = html.QuerySelectorAll("script[src], link[rel=stylesheet], link[rel=icon]");
         foreach (var file in named.Select(one => one.GetAttribute("src") ?? one.GetAttribute("href")).Append("icons.svg"))
         {
-            using var sent = await browser.GetAsync(new Uri(Host.Address, file), Cancel);
+            using var sent = await browser.GetAsync(new Uri(host.Address, file), Cancel);
             Assert.Equal((file, "br"), (file, sent.Content.Headers.ContentEncoding.SingleOrDefault()));
         }
     }
@@ -75,15 +72,15 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     private async Task<(ThreadId, MemberId)> Discuss(string subject, string city)
     {
         var (group, thread) = (new GroupId(subject), new ThreadId($"on-{subject}"));
-        await Host.Do(group, new GroupCommand.Found(subject, GroupKind.PolicyCommittee, ""));
-        var member = await Host.Join($"{subject}-chair", "Mayor", city, Duty.None, (group, Role.Chair));
-        await Host.CaughtUp(await Host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
+        await host.Do(group, new GroupCommand.Found(subject, GroupKind.PolicyCommittee, ""));
+        var member = await host.Join($"{subject}-chair", "Mayor", city, Duty.None, (group, Role.Chair));
+        await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
         await Send("open", new ThreadCommand.Open(group, null, $"Rates of {subject}", Readers.GroupOnly));
         await Send("post", new ThreadCommand.Post(new("one"), null, null, Stance.None, "Between us <b>only</b>.", []));
         return (thread, member);
 
         async Task Send(string id, ThreadCommand command) => Assert.IsType<Outcome.Recorded>(
-            await Host.Dispatcher.Execute(Caller.InProcess(member), thread, new(id), command, Cancel));
+            await host.Dispatcher.Execute(Caller.InProcess(member), thread, new(id), command, Cancel));
     }
 }
 

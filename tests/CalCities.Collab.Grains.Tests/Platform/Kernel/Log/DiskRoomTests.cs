@@ -20,7 +20,7 @@ public sealed class DiskRoomTests
     [Fact]
     public async Task A_full_disk_refuses_only_what_is_not_in_the_log_and_programs_wait_for_room()
     {
-        await using var hub = await TestHub.Start(configure: builder =>
+        await using var hub = await GrainHost.Start(configure: builder =>
         {
             FaultyStore.Break(builder);
             builder.Logging.ClearProviders();
@@ -53,7 +53,7 @@ public sealed class DiskRoomTests
     public async Task PostgreSQL_is_full_from_when_it_says_so_until_it_takes_more_and_what_met_the_fault_is_not_called_refused()
     {
         await using var database = await KeptDatabase.New("PostgreSQL");
-        await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.Logging.ClearProviders());
+        await using var hub = await GrainHost.Start(database.ConnectionString, builder => builder.Logging.ClearProviders());
         var member = await hub.Join("eq-chair", "Mayor", "Davis");
         await using var server = await database.Connect();
         await server.ExecuteAsync(
@@ -93,10 +93,10 @@ public sealed class DiskRoomTests
         Assert.Equal(["First.", "Other.", "Later."], lines.All);
     }
 
-    private static Task<Outcome> Write(TestHub hub, MemberId member, string id) =>
+    private static Task<Outcome> Write(GrainHost hub, MemberId member, string id) =>
         hub.Dispatcher.Execute(member, Notebook, new CommandId(id), new NotebookCommand.Write("a line"));
 
-    private static async Task Becomes(TestHub hub, HealthStatus status)
+    private static async Task Becomes(GrainHost hub, HealthStatus status)
     {
         using var patience = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));

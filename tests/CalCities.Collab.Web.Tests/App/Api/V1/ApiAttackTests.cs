@@ -10,11 +10,13 @@ using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Api.V1;
 
 /// <summary>What someone tries who holds a token or a cookie and drives the hub by hand.</summary>
-public sealed class ApiAttackTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed class ApiAttackTests(ApiAttackTests.WithoutPeriodicCheck hub) : IClassFixture<ApiAttackTests.WithoutPeriodicCheck>
 {
     private static readonly GroupId Eq = new("eq");
 
@@ -403,4 +405,11 @@ public sealed class ApiAttackTests(ApiHub hub) : IClassFixture<ApiHub>
 
     private static Task<ExecuteAnswer> Execute(HubConnection connection, string topic, string id, ICommand command) =>
         connection.InvokeAsync<ExecuteAnswer>("Execute", topic, id, Kinds.OfTheHub.NameOf(command), JsonSerializer.Deserialize<JsonElement>(Kinds.Write(command)), Cancel);
+
+    /// <summary>The periodic check could close an ended token's connection before a test has seen its refusal.</summary>
+    public sealed class WithoutPeriodicCheck() : WholeHost(SmallDemo.Options with { Exchange = StopClockOfPresence })
+    {
+        private static void StopClockOfPresence(IServiceCollection services) => services.AddSingleton(provider =>
+            new Presence(provider.GetRequiredService<IGrainFactory>(), new FakeTimeProvider(), NullLogger<Presence>.Instance));
+    }
 }

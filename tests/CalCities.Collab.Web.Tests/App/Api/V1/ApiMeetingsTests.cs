@@ -7,7 +7,6 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR.Client;

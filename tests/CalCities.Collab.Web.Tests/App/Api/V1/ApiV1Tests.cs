@@ -7,7 +7,7 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab.Api.V1;
 
 /// <summary>What programs get at /api/v1, over real HTTP on the whole program.</summary>
-public sealed partial class ApiV1Tests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed partial class ApiV1Tests(SmallDemo hub) : IClassFixture<SmallDemo>
 {
     private static readonly GroupId Eq = new("eq");
 

@@ -6,7 +6,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers.Binding;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads.Attachments;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,12 +13,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Who gets a post's files and sees its passage, at the addresses of the whole program.</summary>
-public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
+public sealed class FilesAndPassagesTests(WholeHost host) : IClassFixture<WholeHost>
 {
     private static readonly byte[] Pdf = "%PDF-1.7 what the closed session cost"u8.ToArray();
 
-    private WholeHost Host => one.Host;
-    private FileStore Files => Host.Services.GetRequiredService<FileStore>();
+    private FileStore Files => host.Services.GetRequiredService<FileStore>();
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     [Fact]
@@ -32,7 +30,7 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
         var file = await Files.SaveAttachment(thread, author, "Costs.html", FileFormat.Pdf, Pdf, Cancel);
         await Send(author, thread, Post("p") with { Attachments = [file] });
 
-        using var browser = await Host.Browser(reader);
+        using var browser = await host.Browser(reader);
         using var answer = await browser.Open(AttachmentFiles.AddressOf(thread, new("p"), file));
         var headers = answer.Content.Headers;
         Assert.Equal(
@@ -54,7 +52,7 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
 
         async Task<bool> Gets(MemberId who, ThreadId at, string post)
         {
-            using var theirs = await Host.Browser(who);
+            using var theirs = await host.Browser(who);
             using var got = await theirs.Open(AttachmentFiles.AddressOf(at, new(post), file));
             Assert.Contains(got.StatusCode, new[] { HttpStatusCode.OK, HttpStatusCode.NotFound });
             return got.IsSuccessStatusCode;
@@ -69,7 +67,7 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
         var file = await Files.SaveAttachment(thread, author, "Claim.pdf", FileFormat.Pdf, Papers.SomePdfs.Boxed(), Cancel);
         await Send(author, thread, Post("p") with { Attachments = [file] });
         var address = AttachmentFiles.AddressOf(thread, new("p"), file);
-        using HttpClient authors = await Host.Browser(author), readers = await Host.Browser(reader);
+        using HttpClient authors = await host.Browser(author), readers = await host.Browser(reader);
 
         using HttpResponseMessage refused = await readers.Open(address), own = await authors.Open(address);
 
@@ -83,9 +81,9 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
         var (author, reader, outsider) = await Committee("passages");
         using var folder = new ExtractFolder();
         folder.WithTexts().WithText(2, "Housing is for people, who need roofs.").WithText(3, "Housing is for all people, who need roofs.");
-        Assert.Null((await BillImport.Of(Host.Services).Run(folder.Path)).NotAnExtract);
+        Assert.Null((await BillImport.Of(host.Services).Run(folder.Path)).NotAnExtract);
         var (bill, thread) = (new BillId("202520260SB9002"), new ThreadId("passages"));
-        var print = ((BillFact)(await Host.Grains.GetGrain<IBillGrain>(bill.Value).GetFact()).Fact!).Prints[^1];
+        var print = ((BillFact)(await host.Grains.GetGrain<IBillGrain>(bill.Value).GetFact()).Fact!).Prints[^1];
         var text = new BillParagraphs((await Files.ReadBillText(print.Text, Cancel))!);
         var start = text.All.Single(paragraph => paragraph.Text.StartsWith("Housing is for", StringComparison.Ordinal)).Start;
         await Send(author, thread, new ThreadCommand.Open(new("passages"), bill, "Roofs", Readers.GroupOnly));
@@ -109,8 +107,8 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
     {
         var path = Repository.Shared("data", folder);
         Assert.SkipWhen(path is null, "../shared/data is absent.");
-        Assert.Null((await BillImport.Of(Host.Services).Run(path)).NotAnExtract);
-        var prints = ((BillFact)(await Host.Grains.GetGrain<IBillGrain>(bill).GetFact()).Fact!).Prints;
+        Assert.Null((await BillImport.Of(host.Services).Run(path)).NotAnExtract);
+        var prints = ((BillFact)(await host.Grains.GetGrain<IBillGrain>(bill).GetFact()).Fact!).Prints;
         var texts = await Task.WhenAll(prints.Select(async print => new BillParagraphs((await Files.ReadBillText(print.Text, Cancel))!)));
         foreach (var (now, before) in texts.Zip(texts.Skip(1)))
         {
@@ -125,24 +123,24 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
     private async Task<(MemberId Author, MemberId Reader, MemberId Outsider)> Committee(string slug)
     {
         var group = new GroupId(slug);
-        await Host.Do(group, new GroupCommand.Found(slug, GroupKind.PolicyCommittee, ""));
+        await host.Do(group, new GroupCommand.Found(slug, GroupKind.PolicyCommittee, ""));
         var people = (
-            await Host.Join($"{slug}-author", "Mayor", "Davis", Duty.None, (group, Role.Member)),
-            await Host.Join($"{slug}-reader", "Mayor", "Ojai", Duty.None, (group, Role.Member)),
-            await Host.Join($"{slug}-outsider", "Mayor", "Galt"));
-        await Host.CaughtUp((await Host.Grains.GetGrain<IGroupGrain>(slug).ReadAfter(0)).Events[^1].Position);
+            await host.Join($"{slug}-author", "Mayor", "Davis", Duty.None, (group, Role.Member)),
+            await host.Join($"{slug}-reader", "Mayor", "Ojai", Duty.None, (group, Role.Member)),
+            await host.Join($"{slug}-outsider", "Mayor", "Galt"));
+        await host.CaughtUp((await host.Grains.GetGrain<IGroupGrain>(slug).ReadAfter(0)).Events[^1].Position);
         return people;
     }
 
     private async Task Send(MemberId by, ThreadId thread, ThreadCommand command)
     {
-        var outcome = await Host.Dispatcher.Execute(Caller.InProcess(by), thread, new(Guid.NewGuid().ToString("N")), command, Cancel);
-        await Host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
+        var outcome = await host.Dispatcher.Execute(Caller.InProcess(by), thread, new(Guid.NewGuid().ToString("N")), command, Cancel);
+        await host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
     }
 
     private async Task<string[]> Shown(MemberId who, string address, string selector)
     {
-        using var browser = await Host.Browser(who);
+        using var browser = await host.Browser(who);
         using var answer = await browser.Open(address);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         using var page = await new HtmlParser().ParseDocumentAsync(await answer.Text());

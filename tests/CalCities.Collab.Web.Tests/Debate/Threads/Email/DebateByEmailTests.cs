@@ -7,8 +7,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Threads;
 
 /// <summary>The mayor of Biggs reads only email, and still follows the argument and takes a side.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class DebateByEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class DebateByEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Wording = "Ask the county to pay";
     private MailedThread thread = null!;

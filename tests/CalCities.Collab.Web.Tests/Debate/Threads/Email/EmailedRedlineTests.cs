@@ -7,8 +7,8 @@ using MimeKit;
 namespace CalCities.Collab.Threads;
 
 /// <summary>An emailed file with tracked changes.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class EmailedRedlineTests(MailingHost hub)
+[Collection(nameof(EmailLeague))]
+public sealed class EmailedRedlineTests(EmailLeague hub)
 {
     [Theory, InlineData(true), InlineData(false)]
     public async Task The_reply_waits_and_the_file_is_attached_only_if_she_chooses_it(bool isChosen)

@@ -20,9 +20,9 @@ internal sealed record ReplyResult(PostView? Post, ReceivedMail? Answer)
 }
 
 /// <summary>A discussion in a group of its own, and the email that brought its first post to the mayor of Biggs.</summary>
-internal sealed record MailedThread(MailingHost Hub, MailedGroup Group, ReceivedMail Email)
+internal sealed record MailedThread(EmailLeague Hub, MailedGroup Group, ReceivedMail Email)
 {
-    public static async Task<MailedThread> Start(MailingHost hub, string title, string words, MailedGroup? group = null)
+    public static async Task<MailedThread> Start(EmailLeague hub, string title, string words, MailedGroup? group = null)
     {
         group ??= await hub.NewGroup();
         await hub.Do(group.Chair, group.Thread, new ThreadCommand.Open(group.Id, null, title, Readers.AllMembers));

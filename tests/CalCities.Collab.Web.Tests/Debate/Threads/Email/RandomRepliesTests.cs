@@ -3,8 +3,8 @@ using CalCities.Collab.Inbox;
 
 namespace CalCities.Collab.Threads;
 
-[Collection(nameof(MailingHost))]
-public sealed class RandomRepliesTests(MailingHost hub)
+[Collection(nameof(EmailLeague))]
+public sealed class RandomRepliesTests(EmailLeague hub)
 {
     [Fact]
     public async Task Each_of_her_sentences_is_posted_or_she_is_told_and_nobody_else_s_is_posted()

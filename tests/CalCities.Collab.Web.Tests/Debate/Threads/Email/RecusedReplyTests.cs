@@ -5,8 +5,8 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;
 
-[Collection(nameof(MailingHost))]
-public sealed class RecusedReplyTests(MailingHost hub)
+[Collection(nameof(EmailLeague))]
+public sealed class RecusedReplyTests(EmailLeague hub)
 {
     [Fact]
     public async Task A_recused_members_reply_comes_back_with_her_words_and_says_when_she_can_write_again()

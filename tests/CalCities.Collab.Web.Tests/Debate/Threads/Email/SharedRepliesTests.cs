@@ -7,8 +7,8 @@ using MimeKit;
 namespace CalCities.Collab.Threads;
 
 /// <summary>The replies in ../shared, each sent to a discussion like the one that it quotes.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class SharedRepliesTests(MailingHost hub)
+[Collection(nameof(EmailLeague))]
+public sealed class SharedRepliesTests(EmailLeague hub)
 {
     private const string First = "1. What does organics collection cost your city each year?";
 

@@ -12,8 +12,8 @@ using MimeKit;
 namespace CalCities.Collab.Threads;
 
 /// <summary>What the hub keeps of a reply, and what its author can do with that.</summary>
-[Collection(nameof(MailingHost))]
-public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
+[Collection(nameof(EmailLeague))]
+public sealed class WaitingEmailTests(EmailLeague hub) : IAsyncLifetime
 {
     private const string Question = "Would you settle with the hauler for $400,000?";
 
@@ -116,7 +116,7 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
     [Fact]
     public async Task She_is_reminded_once_of_what_still_waits_and_its_link_expires()
     {
-        await using var own = new MailingHost();
+        await using var own = new EmailLeague();
         await own.InitializeAsync();
         using var browser = await own.Host.Browser(null);
         var later = await MailedThread.Start(own, "Rates", Question);

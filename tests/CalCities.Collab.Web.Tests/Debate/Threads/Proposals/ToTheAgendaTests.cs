@@ -18,7 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>A proposed motion's way from its thread to the vote and back, on a real hub.</summary>
-public sealed class ToTheAgendaTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class ToTheAgendaTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private static readonly MeetingId OfBoard = new("board-july");
     private static readonly MotionWords Proposed = new(Position.SupportIfAmended, "the state pays", "");

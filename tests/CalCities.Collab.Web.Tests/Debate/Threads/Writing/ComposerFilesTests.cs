@@ -18,7 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Files in the writing box.</summary>
-public sealed class ComposerFilesTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class ComposerFilesTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private const string Refusals = ".refusal:not([hidden])";
 

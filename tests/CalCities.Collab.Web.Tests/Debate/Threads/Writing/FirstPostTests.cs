@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Saying something about a bill before one's group has a thread on it.</summary>
-public sealed class FirstPostTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class FirstPostTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private GroupId eq, housing;
     private MemberId davis, lodi, staff;

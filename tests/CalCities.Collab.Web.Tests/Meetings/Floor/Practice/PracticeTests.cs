@@ -9,7 +9,6 @@ using CalCities.Collab.Live.Circuits;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Practice;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;

@@ -14,7 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Staff come from the review with three bills, and put them on the later of their committee's two meetings.</summary>
-public sealed class PutOnAgendaPageTests(OneHub shared) : PagesOnAHub(shared), IClassFixture<OneHub>
+public sealed class PutOnAgendaPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
     private readonly BillObservation[] observed = [OwnBills.Next(), OwnBills.Next(), OwnBills.Next()];
     private GroupId eq;

@@ -15,7 +15,6 @@ using CalCities.Collab.Papers.Binding;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
 using CalCities.Collab.Referrals;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
@@ -26,7 +25,7 @@ using UglyToad.PdfPig.Outline;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Files on items and the packet, through the whole program. Each test has a committee and a meeting of its own.</summary>
-public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed partial class PacketTests(WholeHost shared) : IClassFixture<WholeHost>, IAsyncLifetime
 {
     private static readonly byte[] Report = SomePdfs.Saying("Report one", "Report two"), Memo = SomePdfs.Saying("Private memo");
     private static readonly byte[] Picture = [.. "GIF89a"u8, 1, 0, 1, 0];
@@ -40,7 +39,7 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
     private WholeHost? ownHost;
     private int sent;
 
-    private WholeHost Host => ownHost ?? one.Host;
+    private WholeHost Host => ownHost ?? shared;
 
     private GroupId Group => new(slug);
 

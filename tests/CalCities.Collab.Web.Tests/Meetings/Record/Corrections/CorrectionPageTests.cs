@@ -3,16 +3,14 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Record;
-using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The clerk presses a wrong fact in the minutes, the chair confirms, and pages, lists and the ledger follow.</summary>
-public sealed class CorrectionPageTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
+public sealed class CorrectionPageTests(WholeHost host) : IClassFixture<WholeHost>, IAsyncLifetime
 {
-    private readonly WholeHost host = shared.Host;
     private SittingBody body = null!;
     private MemberId clerk;
     private HttpClient clerks = null!, chairs = null!;

@@ -28,9 +28,9 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private static async Task<TestHub> Hub(string? database = null)
+    private static async Task<GrainHost> Hub(string? database = null)
     {
-        var hub = await TestHub.Start(database, host =>
+        var hub = await GrainHost.Start(database, host =>
         {
             host.AddLive();
             host.AddRosters();
@@ -45,15 +45,15 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         return hub;
     }
 
-    private static async Task Do<TCommand, TEvent>(TestHub hub, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
+    private static async Task Do<TCommand, TEvent>(GrainHost hub, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
         Assert.IsType<Outcome.Recorded>(await hub.Dispatcher.Execute(Test, to, new(Guid.NewGuid().ToString("N")), command, Cancel));
 
-    private static Task<string> SavePlan(TestHub hub, RosterPlan plan) => hub.Services.GetRequiredService<FileStore>()
+    private static Task<string> SavePlan(GrainHost hub, RosterPlan plan) => hub.Services.GetRequiredService<FileStore>()
         .Save(RosterFileKinds.Plan, System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(plan, Kinds.Json), Cancel);
 
-    private static RosterImport Import(TestHub hub) => hub.Services.GetRequiredService<RosterImport>();
+    private static RosterImport Import(GrainHost hub) => hub.Services.GetRequiredService<RosterImport>();
 
-    private static async Task<RosterRow> BringIn(TestHub hub, string text, bool whole = false)
+    private static async Task<RosterRow> BringIn(GrainHost hub, string text, bool whole = false)
     {
         var preview = await hub.Services.Preview(text, whole, Admin, answers: ("suspended", "yes"));
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
@@ -65,7 +65,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         return (await rosters.Last(Cancel)).Single(row => row.Id == id);
     }
 
-    private static async Task<string[]> Roster(TestHub hub) =>
+    private static async Task<string[]> Roster(GrainHost hub) =>
         [.. (await hub.Services.GetRequiredService<GroupQueries>().Roster(Eq)).Select(row => $"{row.DisplayName}, {row.Role}, {row.By}, {row.AlternateFor is not null}")];
 
     [Fact, Everyday]
@@ -234,7 +234,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     [Fact]
     public async Task The_league_is_founded_in_an_empty_hub_and_a_second_press_adds_nothing()
     {
-        await using var hub = await TestHub.Start();
+        await using var hub = await GrainHost.Start();
         await new LeagueFounding(hub.Dispatcher).Run(Cancel);
         await hub.CaughtUp();
         var groups = (await hub.Services.GetRequiredService<GroupQueries>().All()).Length;

@@ -5,7 +5,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters.Planning;
-using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Rosters;

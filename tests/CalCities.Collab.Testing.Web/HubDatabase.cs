@@ -1,6 +1,8 @@
 using System.Data.Common;
+using CalCities.Collab.Testing;
 using Microsoft.Data.Sqlite;
 using Npgsql;
+using Xunit;
 
 namespace CalCities.Collab;
 
@@ -20,18 +22,16 @@ public sealed class HubDatabase : IAsyncDisposable
     /// <summary>What the setting ConnectionStrings:Hub gets.</summary>
     public string ConnectionString { get; }
 
+    public bool IsSqlite => ConnectionString.StartsWith("Data Source", StringComparison.Ordinal);
+
     /// <summary>Where one on SQLite lies.</summary>
     public string Folder => Path.GetDirectoryName(new SqliteConnectionStringBuilder(ConnectionString).DataSource)!;
 
-    public static HubDatabase OnSqlite(string file = "collab.db")
-    {
-        var folder = Directory.CreateTempSubdirectory("collab-e2e-db-").FullName;
-        return new($"Data Source={Path.Combine(folder, file)}", () =>
-        {
-            Directory.Delete(folder, recursive: true);
-            return Task.CompletedTask;
-        });
-    }
+    public static HubDatabase OnSqlite(string file = "collab.db") =>
+        InFolder(Directory.CreateTempSubdirectory("collab-e2e-db-").FullName, file);
+
+    /// <summary>One on SQLite that has the hub's tables already, so a host starts sooner.</summary>
+    public static HubDatabase WithTables() => InFolder(Migrated.Folder(), "collab.db");
 
     /// <summary>Skips the test where there is no PostgreSQL.</summary>
     public static async Task<HubDatabase> OnPostgres(string template = "template1")
@@ -70,7 +70,7 @@ public sealed class HubDatabase : IAsyncDisposable
         async Task<HubDatabase> Fill()
         {
             var first = await On(kind);
-            await using var host = await InProcessHub.Start(first);
+            await using var host = await WholeHost.StartDemo(first);
             return first;
         }
     }
@@ -112,7 +112,13 @@ public sealed class HubDatabase : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await drop();
 
-    private DbConnection Connect(string mode) => ConnectionString.StartsWith("Data Source", StringComparison.Ordinal)
+    private static HubDatabase InFolder(string folder, string file) => new($"Data Source={Path.Combine(folder, file)}", () =>
+    {
+        Directory.Delete(folder, recursive: true);
+        return Task.CompletedTask;
+    });
+
+    private DbConnection Connect(string mode) => IsSqlite
         ? new SqliteConnection($"{ConnectionString};Mode={mode};Pooling=False")
         : new NpgsqlConnection(ConnectionString);
 

@@ -5,15 +5,14 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Weekly;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>A whole host with a mail server and a clock that a test can move. It begins on a Monday morning.</summary>
-public abstract class HearingMailHost : IAsyncLifetime
+/// <summary>Steps for tests of hearings' emails, with a mail server and a clock that begins on a Monday morning.</summary>
+public abstract class HearingMailSteps : IAsyncLifetime
 {
     private readonly MailServer server = new();
 

@@ -2,37 +2,37 @@ using System.Net;
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Demo;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab;
 
-/// <summary>The whole program on a release's data, on a day when that was new: no deadline, term or notice in it has run out.</summary>
-internal sealed class ReleasedHub : IAsyncDisposable
+/// <summary>Reads the pages of a release's data, on a day when that was new: no deadline, term or notice in it has run out.</summary>
+internal sealed class ReleasedPages : IAsyncDisposable
 {
     public const string Nobody = "(nobody)";
 
     private static readonly DateTimeOffset Day = new(2026, 12, 28, 20, 0, 0, TimeSpan.Zero);
 
-    private readonly InProcessHub hub;
+    private readonly WholeHost hub;
     private readonly Dictionary<string, CookieContainer> cookies = new() { [Nobody] = new() };
 
-    private ReleasedHub(InProcessHub hub) => this.hub = hub;
+    private ReleasedPages(WholeHost hub) => this.hub = hub;
 
     public Uri Address => hub.Address;
 
-    public static async Task<ReleasedHub> Start(HubDatabase database, DateTimeOffset? day = null)
+    public static async Task<ReleasedPages> Start(HubDatabase database, DateTimeOffset? day = null)
     {
         var clock = new DemoClock(new LaterClock { Later = (day ?? Day) - TestClock.Now });
-        return new(await InProcessHub.Start(database, services =>
+        var options = new WholeHostOptions { Database = database, IsSmallDemo = true, Exchange = Exchange };
+        return new(await WholeHost.Start(options));
+
+        void Exchange(IServiceCollection services)
         {
             services.AddSingleton<TimeProvider>(clock).AddSingleton(clock);
-            // A busy machine would otherwise send a page's first HTML with parts still loading.
-            services.Configure<OpeningOptions>(options => options.Patience = Effort.Patience);
             // Building it takes a minute for a session of bills. No page here reads it, and "verify" leaves it out.
             services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType?.Name == "SearchIndex"));
-        }));
+        }
     }
 
     /// <summary>Asserts that the main part of a page, as the hub first sends it, has these phrases.</summary>

@@ -2,7 +2,6 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
-using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,8 +9,8 @@ using MimeKit;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>A whole host that sends to a mail server and takes replies. Tests hand it their emails, as the mailbox reader would.</summary>
-public sealed class MailingHost : IAsyncLifetime
+/// <summary>A league that sends to a mail server and takes replies. Tests hand it their emails, as the mailbox reader would.</summary>
+public sealed class EmailLeague : IAsyncLifetime
 {
     public MailServer Server { get; } = new();
 
@@ -112,5 +111,5 @@ public sealed record MailedGroup(GroupId Id, MemberId Chair, MemberId Ana, Membe
     public ThreadId Thread => new(Id.Value);
 }
 
-[CollectionDefinition(nameof(MailingHost))]
-public sealed class SharesMailingHost : ICollectionFixture<MailingHost>;
+[CollectionDefinition(nameof(EmailLeague))]
+public sealed class SharesEmailLeague : ICollectionFixture<EmailLeague>;

@@ -3,26 +3,26 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab;
 
-public sealed class SharedSqliteHub() : SharedHub("SQLite");
+public sealed class SqliteContractFixture() : ContractFixture("SQLite");
 
-public sealed class SharedPostgresHub() : SharedHub("PostgreSQL");
+public sealed class PostgresContractFixture() : ContractFixture("PostgreSQL");
 
-/// <summary>Like <see cref="OneHub"/>, for a contract that runs on both databases.</summary>
-public abstract class SharedHub(string kind) : IAsyncLifetime
+/// <summary>One <see cref="GrainHost"/> for all tests of a contract that runs on both databases.</summary>
+public abstract class ContractFixture(string kind) : IAsyncLifetime
 {
     private KeptDatabase? database;
-    private TestHub? hub;
+    private GrainHost? hub;
 
     public string Kind => kind;
 
     /// <summary>The first test starts it, since only a test can be skipped where there is no PostgreSQL.</summary>
     /// <param name="fill">Runs once, on the new hub.</param>
-    public async Task<TestHub> Started(Func<TestHub, Task>? fill = null)
+    public async Task<GrainHost> Started(Func<GrainHost, Task>? fill = null)
     {
         if (hub is not null)
             return hub;
         database ??= await KeptDatabase.New(kind);
-        hub = await TestHub.Start(database.ConnectionString);
+        hub = await GrainHost.Start(database.ConnectionString);
         if (fill is not null)
             await fill(hub);
         return hub;

@@ -1,4 +1,3 @@
-using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -6,8 +5,8 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Accounts;
 
-/// <summary>A whole host with a mail server and an admin. A test that shares it reads every email that it causes.</summary>
-public sealed class WaysInHost : IAsyncLifetime
+/// <summary>A league with a mail server and an admin. A test that shares it reads every email that it causes.</summary>
+public sealed class LeagueWithAdmin : IAsyncLifetime
 {
     public MailServer Mail { get; } = new();
 

@@ -9,8 +9,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Bills;
 
-/// <summary>A hub on October 1, 2026 that has imported the tests' extract. The league supports AB 9001, and a mayor follows it.</summary>
-public abstract class LaterExtractsHub(string database) : IAsyncLifetime
+/// <summary>
+/// Steps for tests of later extracts. Each test begins on October 1, 2026, after an import of the tests' extract. The league supports
+/// AB 9001, and a mayor follows it.
+/// </summary>
+public abstract class LaterExtractSteps(string database) : IAsyncLifetime
 {
     protected static readonly BillId Trees = SomeBills.Number.Id;
 
@@ -20,14 +23,14 @@ public abstract class LaterExtractsHub(string database) : IAsyncLifetime
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
     protected ExtractFolder Folder { get; } = new();
     protected LaterClock Clock { get; } = DuringSession.Clock();
-    protected TestHub Hub { get; private set; } = null!;
+    protected GrainHost Hub { get; private set; } = null!;
     protected MemberId Staff { get; private set; }
     protected MemberId Mayor { get; private set; }
 
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        Hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(Clock));
+        Hub = await GrainHost.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(Clock));
         Staff = await Hub.Join("staff", "Staff", null, Duty.Staff);
         Mayor = await Hub.Join("mayor", "Mayor", "Davis");
         await Import();

@@ -14,28 +14,59 @@ using Xunit;
 
 namespace CalCities.Collab.Testing;
 
-/// <summary>A real host without its web pages, in this process: the log on SQLite in a folder of its own or on a given database, a silo, the dispatcher, indexes and policies.</summary>
-public sealed class TestHub : IAsyncDisposable
+/// <summary>
+/// A host without pages, in the test's process: the log, a silo, the dispatcher, indexes and policies. A test starts its own, or a
+/// class shares one as its fixture.
+/// </summary>
+public class GrainHost : IAsyncLifetime
 {
     private static readonly Kinds KindsWithNotebook = new(typeof(Kinds).Assembly, typeof(NotebookId).Assembly);
 
-    private readonly IHost host;
-    private readonly string? folder;
+    private readonly string? connectionString;
+    private readonly Action<IHostApplicationBuilder>? configure;
+    private readonly (string Key, string Value)[] settings;
+    private IHost? host;
+    private string? ownFolder;
 
-    private TestHub(IHost host, string? folder) => (this.host, this.folder) = (host, folder);
-
-    public IServiceProvider Services => host.Services;
-    public IGrainFactory Grains => host.Services.GetRequiredService<IGrainFactory>();
-    public ICommandDispatcher Dispatcher => host.Services.GetRequiredService<ICommandDispatcher>();
-
-    /// <summary>Starts a host; without a connection string on a new SQLite database, which goes with it. Settings are "Limits:WritingPerMinute" and the like.</summary>
-    public static async Task<TestHub> Start(string? connectionString = null, Action<IHostApplicationBuilder>? configure = null, params (string Key, string Value)[] settings)
+    /// <summary>Makes a fixture with an empty hub, which xUnit starts.</summary>
+    public GrainHost() : this(connectionString: null, configure: null)
     {
-        var folder = connectionString is null ? Migrated.Folder() : null;
+    }
+
+    /// <summary>Makes a fixture with the options of <see cref="Start"/>.</summary>
+    protected GrainHost(
+        string? connectionString = null, Action<IHostApplicationBuilder>? configure = null, params (string Key, string Value)[] settings)
+    {
+        this.connectionString = connectionString;
+        this.configure = configure;
+        this.settings = settings;
+    }
+
+    public IServiceProvider Services => host?.Services ?? throw new InvalidOperationException("The host has not started.");
+    public IGrainFactory Grains => Services.GetRequiredService<IGrainFactory>();
+    public ICommandDispatcher Dispatcher => Services.GetRequiredService<ICommandDispatcher>();
+
+    /// <param name="connectionString">Without one, the host makes a SQLite database and deletes it at the end.</param>
+    /// <param name="configure">Adds or replaces services, after the hub has added its own.</param>
+    /// <param name="settings">Settings such as "Limits:WritingPerMinute". They override the host's own.</param>
+    public static async Task<GrainHost> Start(
+        string? connectionString = null, Action<IHostApplicationBuilder>? configure = null, params (string Key, string Value)[] settings)
+    {
+        var hub = new GrainHost(connectionString, configure, settings);
+        await hub.InitializeAsync();
+        return hub;
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        if (connectionString is null)
+            ownFolder = Migrated.Folder();
+        var database = WithFewConnections(connectionString) ?? $"Data Source={Path.Combine(ownFolder!, "collab.db")}";
+
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>(StringComparer.Ordinal)
         {
-            ["ConnectionStrings:Hub"] = WithFewConnections(connectionString) ?? $"Data Source={Path.Combine(folder!, "collab.db")}",
+            ["ConnectionStrings:Hub"] = database,
             ["Cluster:SiloPort"] = $"{Ports.Reserve()}",
             ["Limits:WritingPerMinute"] = "1000000",
             ["Limits:OrdinaryPerMinute"] = "1000000",
@@ -55,9 +86,8 @@ public sealed class TestHub : IAsyncDisposable
             builder.Services.AddSingleton(deadline);
         SharedByHosts.GiveTo(builder.Services);
         configure?.Invoke(builder);
-        var host = builder.Build();
+        host = builder.Build();
         await SharedByHosts.Start(host);
-        return new TestHub(host, folder);
     }
 
     /// <summary>Makes an account with seats as the demonstration does, and waits until its standing says so.</summary>
@@ -87,7 +117,7 @@ public sealed class TestHub : IAsyncDisposable
     public Task CaughtUp() => CaughtUp(Services);
 
     /// <summary>The same for any host in this process.</summary>
-    public static async Task CaughtUp(IServiceProvider host)
+    internal static async Task CaughtUp(IServiceProvider host)
     {
         var store = host.GetRequiredService<IEventStore>();
         var runner = host.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
@@ -122,10 +152,15 @@ public sealed class TestHub : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await host.StopAsync();
-        host.Dispose();
-        if (folder is not null)
-            Directory.Delete(folder, recursive: true);
+        GC.SuppressFinalize(this);
+        if (host is not null)
+        {
+            await host.StopAsync();
+            host.Dispose();
+        }
+
+        if (ownFolder is not null)
+            Directory.Delete(ownFolder, recursive: true);
     }
 
     /// <summary>Each connection to PostgreSQL is a process that reads the catalog anew: more work than most tests give it.</summary>

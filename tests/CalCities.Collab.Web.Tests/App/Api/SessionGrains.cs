@@ -5,11 +5,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Api;
 
-/// <summary>A hub that keeps sessions for hosts which have no silo of their own.</summary>
-public sealed class PassKeepers : IAsyncLifetime
+/// <summary>The grains that keep sessions, for a web application that has no silo of its own.</summary>
+public sealed class SessionGrains : IAsyncLifetime
 {
     private readonly HashSet<string> known = new(StringComparer.Ordinal);
-    private TestHub hub = null!;
+    private GrainHost hub = null!;
 
     public IGrainFactory Grains => hub.Grains;
 
@@ -26,7 +26,7 @@ public sealed class PassKeepers : IAsyncLifetime
             await hub.Join(slug, "Mayor", "Davis");
     }
 
-    public async ValueTask InitializeAsync() => hub = await TestHub.Start();
+    public async ValueTask InitializeAsync() => hub = await GrainHost.Start();
 
     public ValueTask DisposeAsync() => hub.DisposeAsync();
 }

@@ -4,12 +4,12 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Search;
 
-/// <summary>A real host whose search index can be held back, as it is during an import.</summary>
-internal sealed class SearchHub : IAsyncDisposable
+/// <summary>Steps of the search tests, on a host whose search index can be held back, as it is during an import.</summary>
+internal sealed class SearchSteps : IAsyncDisposable
 {
     private TaskCompletionSource? held;
 
-    public TestHub Hub { get; private set; } = null!;
+    public GrainHost Hub { get; private set; } = null!;
 
     public SearchQueries Queries => Hub.Services.GetRequiredService<SearchQueries>();
 
@@ -17,12 +17,12 @@ internal sealed class SearchHub : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static async Task<SearchHub> Start(KeptDatabase database, bool isHeld = false)
+    public static async Task<SearchSteps> Start(KeptDatabase database, bool isHeld = false)
     {
-        var search = new SearchHub();
+        var search = new SearchSteps();
         if (isHeld)
             search.Hold();
-        search.Hub = await TestHub.Start(database.ConnectionString, builder =>
+        search.Hub = await GrainHost.Start(database.ConnectionString, builder =>
         {
             Bills.DuringSession.SetClock(builder);
             var real = builder.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(SearchIndex));
@@ -66,7 +66,7 @@ internal sealed class SearchHub : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Hub.DisposeAsync();
 
-    private sealed class Held(IIndex index, SearchHub search) : IIndex
+    private sealed class Held(IIndex index, SearchSteps search) : IIndex
     {
         public string Name => index.Name;
         public int Version => index.Version;
