@@ -16,15 +16,15 @@ const leftAtEnd = new Set();
  * @param {(anchor: string) => void} page.goTo
  */
 export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo }) {
-    const button = /** @type {HTMLElement} */ (section.querySelector('.arrivals')), topic = section.dataset.topic ?? '';
+    const button = /** @type {HTMLElement} */ (section.querySelector('.arrivals')), stream = section.dataset.stream ?? '';
     const rows = () => /** @type {HTMLElement[]} */ ([...section.querySelectorAll('.posts > li')]);
     const cards = () => [...section.querySelectorAll('.question-card')];
     const room = /** @type {HTMLElement} */ (section.querySelector('.room'));
     const total = () => Math.max(Number(room.dataset.count), Number(rows().at(-1)?.dataset.row ?? 0));
-    const unseen = () => total() - (seenUpTo.get(topic) ?? 0);
+    const unseen = () => total() - (seenUpTo.get(stream) ?? 0);
     const seenCards = new Set(cards().map(card => card.id));
     const newCard = () => cards().find(card => !seenCards.has(card.id));
-    if (!leftAtEnd.has(topic)) seenUpTo.set(topic, total());
+    if (!leftAtEnd.has(stream)) seenUpTo.set(stream, total());
 
     /** All of it is in sight, or enough of a long one. @param {Element} element */
     function isShown(element) {
@@ -42,8 +42,8 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
 
     function update() {
         if (!document.hidden) {
-            const last = rows().filter(row => Number(row.dataset.row) > (seenUpTo.get(topic) ?? 0)).findLast(isShown);
-            if (last) seenUpTo.set(topic, Number(last.dataset.row));
+            const last = rows().filter(row => Number(row.dataset.row) > (seenUpTo.get(stream) ?? 0)).findLast(isShown);
+            if (last) seenUpTo.set(stream, Number(last.dataset.row));
             for (const card of cards()) if (!seenCards.has(card.id) && isShown(card)) seenCards.add(card.id);
         }
         const words = label(), title = document.hidden && unseen() > 0 ? words : undefined;
@@ -56,7 +56,7 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
 
     /** False if nothing new waits below. */
     function goToFirst() {
-        const anchor = unseen() > 0 ? `number-${(seenUpTo.get(topic) ?? 0) + 1}` : newCard()?.id;
+        const anchor = unseen() > 0 ? `number-${(seenUpTo.get(stream) ?? 0) + 1}` : newCard()?.id;
         if (anchor) goTo(anchor);
         return !!anchor;
     }
@@ -64,8 +64,8 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
     /** Someone who had read to the end returns to the first post that she hasn't. Anyone else was still reading where she left. */
     function onVisibilityChange() {
         const last = rows().at(-1);
-        if (document.hidden && unseen() === 0 && (!last || last.getBoundingClientRect().top < lowerEdge())) leftAtEnd.add(topic);
-        const hasReturned = !document.hidden && leftAtEnd.delete(topic) && goToFirst();
+        if (document.hidden && unseen() === 0 && (!last || last.getBoundingClientRect().top < lowerEdge())) leftAtEnd.add(stream);
+        const hasReturned = !document.hidden && leftAtEnd.delete(stream) && goToFirst();
         update();
         return hasReturned;
     }

@@ -119,18 +119,19 @@ export class PressQueue {
         if (!this.waitsFor?.isStalled) this.waitsFor?.deliver();
     }
 
-    /** @param {Press} press */
-    mustWaitForOtherQueue(press) {
+    /** The first presses, up to one that came after the other queue's next press. */
+    pressesInTurn() {
         const other = this.waitsFor?.next;
-        return !!other && other.at < press.at;
+        const end = other ? this.waiting.findIndex(press => other.at < press.at) : -1;
+        return end < 0 ? this.waiting : this.waiting.slice(0, end);
     }
 
     async deliver() {
         const { next, send } = this;
-        if (!next || !send || this.isSending || this.mustWaitForOtherQueue(next)) return;
+        const sent = this.pressesInTurn();
+        if (!next || !send || this.isSending || !sent.length) return;
 
         clearTimeout(this.retryTimer);
-        const sent = this.waiting;
         this.isSending = true;
         const answeredCount = await send(sent).catch(() => 0);
         this.isSending = false;

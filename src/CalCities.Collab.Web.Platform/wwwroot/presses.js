@@ -1,12 +1,12 @@
 // Buttons that work from the first paint, and while the connection is down. A press puts its button's command into a queue.
-//   data-press       on a button: its command, as Press.For writes it
-//   data-undo        on a button: the command that is sent instead while the button is chosen
-//   data-name        on a button: what messages call its press, such as "Your vote of Yes"
-//   data-stream      on or around it: the stream that the command goes to
-//   data-subject     on or around it: what the press chooses for, such as "post-p1"
-//   data-seen        around it: what the page knows, by which the hub orders her choices (PressKnowledge)
-//   data-last-only   around it: a press replaces those that wait
-//   data-several     around buttons of which she can choose more than one
+//   data-press           on a button: its command, as Press.For writes it
+//   data-undo            on a button: the command that is sent instead while the button is chosen
+//   data-name            on a button: what messages call its press, such as "Your vote of Yes"
+//   data-stream          on or around it: the stream that the command goes to
+//   data-press-subject   on or around it: what the press chooses for, such as "post-p1"
+//   data-seen            around it: what the page knows, by which the hub orders her choices (PressKnowledge)
+//   data-last-only       around it: a press replaces those that wait
+//   data-several         around buttons of which she can choose more than one
 import './shell.js';
 import './menus.js';
 import { reloadIfStartFailed } from './circuit.js';
@@ -38,7 +38,7 @@ function waitingPressFor(button) {
     const waiting = queueOf(button).waiting;
     if (!waiting.length) return undefined;
 
-    const subject = around(button, 'subject');
+    const subject = around(button, 'press-subject');
     const onSubject = waiting.filter(press => press.subject === subject);
     const isOneOfGroup = button.hasAttribute('aria-pressed') && !button.closest('[data-several]');
     return isOneOfGroup ? onSubject.at(-1) : onSubject.findLast(press => isPressOf(button, press));
@@ -58,7 +58,7 @@ function enqueue(button) {
     const isChosen = waiting ? waiting.source === button.dataset.press : button.ariaPressed === 'true';
     const source = nextCommand(button, isChosen);
     const stream = around(button, 'stream');
-    const subject = around(button, 'subject');
+    const subject = around(button, 'press-subject');
     const seen = Number(around(button, 'seen'));
     const command = { id: newId(), stream, subject, seen, ...JSON.parse(source) };
 

@@ -157,7 +157,7 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
         await reader.WritingBox().FillAsync("Who pays for the bins?");
         await reader.PostButton().ClickAsync();
         var discussion = reader.Page.Locator(".in-meeting");
-        var thread = new ThreadId((await discussion.GetAttributeAsync("data-topic"))!.Split('/')[1]);
+        var thread = new ThreadId((await discussion.GetAttributeAsync("data-stream"))!.Split('/')[1]);
         var debate = await FastDebate.Start(hub.Address, posts: 2, thread);
         await discussion.EvaluateAsync("part => part.scrollIntoView({ block: 'center', behavior: 'instant' })");
         return debate;

@@ -44,6 +44,25 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_post_that_waits_between_two_stances_is_marked_with_the_first()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "A change of mind without a connection");
+        await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
+        await writer.SendsPresses();
+        await SetConnection(writer, "show");
+        await Press(writer, "Support");
+        await writer.WritingBox().FillAsync("It helps small cities.");
+        await writer.PostButton().ClickAsync();
+        await Press(writer, "Oppose");
+
+        await SetConnection(writer, "hide");
+
+        await Expect(Button(writer, "Oppose")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(writer.Posts().Locator(".by")).ToContainTextAsync("Support");
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_waiting_post_keeps_its_own_file_and_one_that_is_refused_holds_those_after_it()
     {
         await using var debate = await FastDebate.Start(hub.Address, posts: 1);
@@ -54,7 +73,7 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
         await page.Locator(".composer [type=file]").SetInputFilesAsync(
             new FilePayload { Name = "Costs.pdf", MimeType = "application/pdf", Buffer = "%PDF-1.7"u8.ToArray() });
         await Expect(page.GetByLabel("Files to post")).ToContainTextAsync("Costs.pdf");
-        await SetConnection("show");
+        await SetConnection(writer, "show");
 
         await agree.ClickAsync();
         await Expect(agree).ToHaveAttributeAsync("aria-busy", "true");
@@ -67,7 +86,7 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
         await Expect(page.Locator("#post-p1 .words")).ToBeInViewportAsync();
         await writer.Picture("waiting-posts");
         await Button(writer, "Take back").First.ClickAsync();
-        await SetConnection("hide");
+        await SetConnection(writer, "hide");
 
         await Expect(page.Locator(".waiting .refusal")).ToContainTextAsync("“@Nobody Here” won’t be told");
         await Expect(page.Locator(".waiting li")).ToHaveCountAsync(2);
@@ -89,9 +108,10 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
             await writer.PostButton().ClickAsync();
             await Expect(writer.WritingBox()).ToHaveValueAsync("");
         }
+    }
 
-        async Task SetConnection(string state) => await page.Locator("#components-reconnect-modal").EvaluateAsync(
+    private static async Task SetConnection(Visitor visitor, string state) =>
+        await visitor.Page.Locator("#components-reconnect-modal").EvaluateAsync(
             "(panel, state) => { panel.dispatchEvent(new CustomEvent('components-reconnect-state-changed', { detail: { state } })); }",
             state);
-    }
 }

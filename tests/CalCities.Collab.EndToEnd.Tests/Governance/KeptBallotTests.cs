@@ -81,6 +81,28 @@ public sealed class KeptBallotTests(SmallDemo hub, Chromium chromium) : IClassFi
     }
 
     [Fact]
+    public async Task A_refused_entry_on_the_roll_is_shown_although_its_page_calls_no_roll()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+
+        await phone.Page.EvaluateAsync(
+            """
+            async ([seat, stream]) => {
+                const { newId, rollQueueAt } = await import('./press-queue.js');
+                const { commandFor } = await import('./roll-commands.js');
+                const command = { id: newId(), stream, ...commandFor({ vote: 1, wording: 1, seat, answer: 'No' }) };
+                rollQueueAt(stream).add({ command, name: 'An entry on the roll' });
+            }
+            """, new[] { Members[1].Value, committee.Meeting.Stream.ToString() });
+
+        await Assertions.Expect(phone.Page.Locator(".missed")).ToContainTextAsync("Not recorded in vote 1: No for");
+        await NothingIsKept(phone);
+        Assert.Empty(await committee.News());
+        await phone.Leave();
+    }
+
+    [Fact]
     public async Task It_is_not_cast_in_the_next_vote()
     {
         await using var committee = await Found(hub.Address);

@@ -56,7 +56,7 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         foreach (var visitor in new[] { chair, phone })
             await Expect(Part(visitor, "Vote")).ToContainTextAsync("Adopted 4–1");
 
-        var thread = await chair.Page.Locator(".in-meeting").GetAttributeAsync("data-topic");
+        var thread = await chair.Page.Locator(".in-meeting").GetAttributeAsync("data-stream");
         await chair.Page.GotoAsync($"/meetings/{committee.Meeting}/screen");
         await Expect(chair.Page.Locator("#wall")).ToContainTextAsync("Adopted 4–1");
         await Expect(chair.Page.Locator("body")).Not.ToContainTextAsync("wells?");

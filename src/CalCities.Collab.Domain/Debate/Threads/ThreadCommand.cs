@@ -38,8 +38,7 @@ public closed record ThreadCommand : ICommand
 
     /// <summary>It only removes something, which a member can always do.</summary>
     internal bool TakesBack => this is Withdraw or TakeBackAgreement or RemoveAttachment or RequestWithholding or FollowMeasure
-        or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true }
-        or Pick { IsPicked: false };
+        or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true };
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch

@@ -48,8 +48,9 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         if (decision.Refusal is not null)
             return decision;
 
-        // Recusals and hidden seats matter only to a command that records something.
-        if (!decision.Events.IsEmpty)
+        // Recusals and hidden seats matter only to a command that records something. Anyone can take back her last pick.
+        var takesBackAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
+        if (!decision.Events.IsEmpty && !takesBackAnswer)
         {
             var refusal = RecusedWriters.Validate(state, command, by, context) ?? NamingRules.Validate(state, command, by, context);
             if (refusal is not null)

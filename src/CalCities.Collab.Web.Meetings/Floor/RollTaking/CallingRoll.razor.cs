@@ -45,7 +45,4 @@ public sealed partial class CallingRoll : ScriptComponent
         CalledAnswer.NotVoting => "Not voting",
         _ => answer.ToString(),
     };
-
-    private string ListEntries(IEnumerable<RefusedEntry> entries) =>
-        string.Join("; ", entries.Select(entry => $"{entry.Words} for {Room.NameOf(entry.Seat)}"));
 }

@@ -46,7 +46,11 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
             return null;
         try
         {
-            return Command.Deserialize(type, Kinds.Json);
+            var read = Command.Deserialize(type, Kinds.Json)!;
+
+            // "No, Abstain" is read as an enum's value that has no name. Writing the value again fails for those.
+            _ = Kinds.Write(read);
+            return read;
         }
         catch (JsonException)
         {

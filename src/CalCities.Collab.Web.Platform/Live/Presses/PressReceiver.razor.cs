@@ -87,6 +87,10 @@ public sealed partial class PressReceiver : ScriptComponent
 
     private void Show(Press press, Refusal? refusal)
     {
+        // The page may show another stream by now.
+        if (gone.IsCancellationRequested)
+            return;
+
         if (refusal != PressRefusals.OutOfDate && press.ReadCommand() is { } command)
             OnAnswered(new AnsweredPress(press, command, refusal));
     }

@@ -29,7 +29,7 @@ public sealed class RecusedWritersTests
             Post, Post with { IsByEmail = true }, new ThreadCommand.Agree(His), new ThreadCommand.SetStance(Stance.Against),
             new ThreadCommand.NameCondition("Exempt landfills"), new ThreadCommand.Propose(null, new(Position.Oppose, "", "")),
             new ThreadCommand.Sound(1, 1, default(ProposalAnswer)), new ThreadCommand.AnswerPoll(1, [0]),
-            new ThreadCommand.OpenPoll("When?", PollKind.OneChoice, ["Now", "Later"]),
+            new ThreadCommand.OpenPoll("When?", PollKind.OneChoice, ["Now", "Later"]), new ThreadCommand.Pick(1, 0, IsPicked: true),
         ];
 
         Assert.All(ways, way => thread.When(way, Ana).ThenRefused(Refused));
@@ -44,6 +44,18 @@ public sealed class RecusedWritersTests
 
         Assert.NotEmpty(thread.When(new ThreadCommand.Withdraw(Hers), Ana).Decision.Events);
         Assert.NotEmpty(thread.When(new ThreadCommand.SetStance(Stance.None), Ana).Decision.Events);
+    }
+
+    [Fact]
+    public void She_can_take_back_her_only_pick_but_not_change_an_answer_of_several()
+    {
+        var asked = Debate(Sb54).When(new ThreadCommand.OpenPoll("Which?", PollKind.SeveralChoices, ["Fees", "Dates"]), Cal).After;
+        var withOne = asked.When(new ThreadCommand.AnswerPoll(2, [0]), Ana).After;
+        var withTwo = asked.When(new ThreadCommand.AnswerPoll(2, [0, 1]), Ana).After;
+        var unpick = new ThreadCommand.Pick(2, 0, IsPicked: false);
+
+        Assert.IsType<ThreadEvent.PollAnswered>(Assert.Single(During(Recused, withOne).When(unpick, Ana).Decision.Events));
+        During(Recused, withTwo).When(unpick, Ana).ThenRefused(Refused);
     }
 
     [Fact]

@@ -289,7 +289,7 @@ public sealed partial class DiscussionTests(GrainHost hub) : BunitContext, IClas
     private static Task<string> Press(IRenderedComponent<ThreadPage> page, string text) => Press(page, Button(page, text));
 
     private static Task<string> Press(IRenderedComponent<ThreadPage> page, IElement button) =>
-        Deliver(page, Pressing.JsonOf(button), button.Closest("[data-subject]")!.GetAttribute("data-subject"));
+        Deliver(page, Pressing.JsonOf(button), button.Closest("[data-press-subject]")!.GetAttribute("data-press-subject"));
 
     private static Task<string> Deliver(
         IRenderedComponent<ThreadPage> page, ICommand command, string subject, string? id = null, long? seen = null) =>
