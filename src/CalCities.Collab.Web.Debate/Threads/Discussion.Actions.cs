@@ -1,5 +1,4 @@
 using CalCities.Collab.Live.Presses;
-using CalCities.Collab.Live.Subscriptions;
 using CalCities.Collab.Threads.Layouts;
 using CalCities.Collab.Threads.Posts;
 

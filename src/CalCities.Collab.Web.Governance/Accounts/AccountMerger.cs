@@ -153,15 +153,18 @@ internal sealed class AccountMerger(
             return null;
 
         var subjects = followed.Subjects.Select(subject => new SubjectId(subject));
-        var mail = followed.Subscriptions.ByGroup;
-        var choices =
-            from slug in followed.Muted.Union(mail.Keys)
-            let isMuted = followed.Muted.Contains(slug)
-            select new GroupChoice(new GroupId(slug), isMuted, mail.ContainsKey(slug) ? mail[slug] : null);
+        var groups = followed.Muted.Union(followed.Subscriptions.ByGroup.Keys);
+        var choices = groups.Select(ChoiceFor);
         FollowingCommand command = new FollowingCommand.TakeOver([.. subjects], [.. choices]);
 
         var outcome = await dispatcher.Execute(Merging, FollowingId.Of(plan.Target.Member), request.IdOf(command), command);
         return await WaitForLists(outcome);
+
+        GroupChoice ChoiceFor(string group)
+        {
+            var hasChosenEmail = followed.Subscriptions.ByGroup.TryGetValue(group, out var email);
+            return new GroupChoice(new GroupId(group), followed.Muted.Contains(group), hasChosenEmail ? email : null);
+        }
     }
 
     /// <summary>The open-meeting guard must go on counting someone who still has the seat, and nobody else.</summary>

@@ -91,7 +91,7 @@ public sealed class AccountsContextTests
             Name = "Phone",
         };
         await using var database = await KeptDatabase.New(kind);
-        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var hub = await GrainHost.Start(database.ConnectionString);
         await In(hub, manager => manager.CreateAsync(new Account { Id = "m1" }));
         await hub.Services.GetRequiredService<IHubDatabase>().Write((writer, transaction) => writer.ExecuteAsync(
             "insert into account_passkeys values (@id, 'm1', @data)", new { id, data = Stored }, transaction));
