@@ -1,10 +1,13 @@
 using System.Net;
+using CalCities.Collab.Settings;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SignIn;
 
-public sealed class SignInTests(SmallDemo host) : IClassFixture<SmallDemo>
+public sealed class SignInTests(SignInTests.WithPersonas host) : IClassFixture<SignInTests.WithPersonas>
 {
     [Fact, Everyday]
     public async Task Someone_signed_out_is_sent_to_sign_in_and_comes_back_to_the_page_they_asked_for()
@@ -90,5 +93,15 @@ public sealed class SignInTests(SmallDemo host) : IClassFixture<SmallDemo>
         new HostCookieManager().AppendResponseCookie(http, "collab", "1", new CookieOptions { Path = "/", Secure = scheme == "https", HttpOnly = true, SameSite = SameSiteMode.Lax });
 
         Assert.Equal(expected, http.Response.Headers.SetCookie.ToString());
+    }
+
+    /// <summary>An empty hub whose pages take it for the whole demonstration. Filling one would slow the everyday tests.</summary>
+    public sealed class WithPersonas() : WholeHost(new WholeHostOptions { Exchange = AllowPersonas })
+    {
+        private static void AllowPersonas(IServiceCollection services)
+        {
+            var settings = new ConfigurationBuilder().AddCommandLine(["--Demo:Enabled=true"]).Build();
+            services.AddSingleton(Demonstration.Of(settings));
+        }
     }
 }
