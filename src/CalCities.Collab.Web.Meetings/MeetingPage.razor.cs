@@ -17,8 +17,8 @@ public sealed partial class MeetingPage : LiveComponent
     private IndexWatch<SeatNames>? roster;
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<ElectionList>? elections;
-    private Dictionary<MeetingId, Watch<MeetingView>> earlier = [];
-    private ImmutableList<MeetingView> earlierViews = [];
+    private Dictionary<MeetingId, Watch<MeetingView>> minutesWatches = [];
+    private ImmutableList<MeetingView> minutesViews = [];
     private PrivateNotes? notes;
     private MeetingModel? model;
     private bool isMissing;
@@ -71,9 +71,9 @@ public sealed partial class MeetingPage : LiveComponent
         if (watch is { View.Plan.Group: var group, Viewer.Profile: var profile } && MeetingRights.MayManage(profile, group))
             await FollowMeetingsAndElections(group);
 
-        earlier = [];
+        minutesWatches = [];
         foreach (var minutes in MinutesToApprove())
-            earlier[minutes] = await Watch(minutes);
+            minutesWatches[minutes] = await Watch(minutes);
         Update();
     }
 
@@ -126,11 +126,11 @@ public sealed partial class MeetingPage : LiveComponent
         StateHasChanged();
     }
 
-    /// <summary>Minutes can join the agenda, and a member can be named to preside.</summary>
+    /// <summary>Watches any minutes that are newly needed: they were added to the agenda, or this member now presides.</summary>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         await base.OnAfterRenderAsync(firstRender);
-        if (!MinutesToApprove().All(earlier.ContainsKey))
+        if (!MinutesToApprove().All(minutesWatches.ContainsKey))
             await FollowAgain();
     }
 
@@ -149,22 +149,25 @@ public sealed partial class MeetingPage : LiveComponent
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
+            // There is nothing to show. Unless the meeting is still loading, it doesn't exist or is hidden from her.
             var hasLoaded = watch is { View: not null } or { State: LiveState.Live };
             var wasShown = watch is not null && model!.Room is not null;
             isMissing = hasLoaded || wasShown;
             return true;
         }
 
-        var minutes = earlier.Values.Select(one => one.View).OfType<MeetingView>().ToImmutableList();
-        if (!minutes.SequenceEqual(earlierViews, ReferenceEqualityComparer.Instance))
-            earlierViews = minutes;
+        var minutes = minutesWatches.Values.Select(one => one.View).OfType<MeetingView>().ToImmutableList();
+
+        // The old list is kept while its items are the same, so that the model sees no change.
+        if (!minutes.SequenceEqual(minutesViews, ReferenceEqualityComparer.Instance))
+            minutesViews = minutes;
         var isHere = watch.Presence.Contains(new(Me, PresenceSignal.Here));
         var sources = new MeetingSources(viewer, watch.State, isHere)
         {
             Roster = roster?.Result,
             Meetings = meetings?.Result,
             Elections = elections?.Result,
-            EarlierMinutes = earlierViews,
+            EarlierMinutes = minutesViews,
             Notes = notes,
             NotesByItem = notes?.ByItem,
         };

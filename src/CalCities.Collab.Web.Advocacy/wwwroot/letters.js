@@ -1,6 +1,6 @@
 // The browser's part of a letter's draft: what is typed is kept here until the hub has it, over lost lines and loaded pages.
 import { storedDraft } from './drafts.js';
-import { after, call, line } from './circuit.js';
+import { after, call, connection } from './circuit.js';
 
 /** The fields ([data-field]) in `root`; `owner` is their component on the server, `values` what the hub has. */
 export function draft(root, owner, { place, values }) {
@@ -94,7 +94,7 @@ export function draft(root, owner, { place, values }) {
     // A button beside the fields may be pressed without their losing the focus: what was typed goes first.
     on(window, 'click', ({ target }) => { if (target.closest('button')) keep(); }, { capture: true });
     on(window, 'pagehide', keep);
-    line.onReconnect.add(keep);
+    connection.onReconnect.add(keep);
 
     for (const [name, text] of waiting) {
         fields.get(name).value = text;
@@ -103,6 +103,6 @@ export function draft(root, owner, { place, values }) {
     show(values);
     tell();
     keep();
-    root.leave = () => { listening.abort(); line.onReconnect.delete(keep); tell.stop(); keepLater.stop(); };
+    root.leave = () => { listening.abort(); connection.onReconnect.delete(keep); tell.stop(); keepLater.stop(); };
     return { show, drop, stop: root.leave };
 }

@@ -25,11 +25,13 @@ public sealed partial class Discussion : IDiscussionActions
         var command = model.CommandFor(draft, edited, Meeting);
         var outcome = await Execute(Thread, draft.Command, command);
 
-        // The writing box shows this answer, so the note about a recusal would be out of date or say the same.
+        // If she is still recused, the writing box now shows that refusal, so the separate note about it is cleared.
         recusal = null;
         if (outcome is Outcome.Recorded && edited is null)
             Meeting?.Posted?.Invoke(draft.Post);
-        model?.NoteDraft(draft, edited, outcome, latest: Meeting is null ? Latest : 1);
+
+        var latestPostsToShow = Meeting is null ? Latest : 1;
+        model?.NoteDraft(draft, edited, outcome, latestPostsToShow);
         Render();
         return outcome;
     }
@@ -46,7 +48,7 @@ public sealed partial class Discussion : IDiscussionActions
             return;
 
         await Marks.MarkRead(Thread, seen);
-        Inbox.Tell(Me);
+        Inbox.NotifyMarksChanged(Me);
         var hasFewerUnread = model?.MarkRead(seen) == true;
         if (hasFewerUnread)
             Render();
@@ -58,7 +60,7 @@ public sealed partial class Discussion : IDiscussionActions
         isMarkedUnread = true;
         if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
             await Marks.MarkUnread(Thread, latest.Version);
-        Inbox.Tell(Me);
+        Inbox.NotifyMarksChanged(Me);
         Navigation.NavigateTo("/threads?show=unread");
     }
 

@@ -12,20 +12,19 @@ public sealed partial class Discussion
     /// <summary>With so many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
     internal const int Crowd = 100;
 
-    /// <summary>In a crowd, the rest of the page waits one to two times this for each person who is here.</summary>
+    /// <summary>The delay in a crowd for each person who is here. Chance makes it up to twice as long.</summary>
     private const int DelayMsPerPerson = 10;
 
     private const int TickMs = 250;
 
     private CircuitChannel? channel;
     private ShownPosts rows = new(null);
-    private PeopleHere? people;
+    private PeopleHere? lastPresence;
     private WhoIsHere here = WhoIsHere.OnlyTheReader;
-    private (Viewer?, LiveState, long?) renderedFor;
+    private UrgentValues renderedFor;
     private ITimer? delayedRender;
 
-    /// <summary>Posts and agreements leave this value as it is. Any other change renders at once, since it may hide a post.</summary>
-    private (Viewer?, LiveState, long?) UrgentState => (thread!.Viewer, thread.State, thread.View?.LastOtherChange);
+    private UrgentValues UrgentState => new(thread!.Viewer, thread.State, thread.View?.LastOtherChange);
 
     public override ValueTask DisposeAsync()
     {
@@ -41,9 +40,10 @@ public sealed partial class Discussion
             return;
         }
 
-        var ownRowsBefore = rows.DrawnByBlazor;
+        // The shared rows go out now. The page renders now too only if a row that Blazor draws has changed.
+        var blazorRowsBefore = rows.DrawnByBlazor;
         UpdateModelAndRows();
-        if (rows.DrawnByBlazor != ownRowsBefore)
+        if (rows.DrawnByBlazor != blazorRowsBefore)
             Render();
         else
             RenderLater();
@@ -93,26 +93,30 @@ public sealed partial class Discussion
     /// <summary>The count changes at once, and the names when they have been looked up.</summary>
     private void UpdateWhoIsHere()
     {
-        var now = PeopleHere.Of(thread!.Presence, Queries);
-        var isNew = now != people;
-        people = now;
-        if (now.Named.IsCompleted)
+        var presence = PeopleHere.Of(thread!.Presence, Queries);
+        var hasChanged = presence != lastPresence;
+        lastPresence = presence;
+
+        var count = presence.CountWith(Me);
+        if (presence.NamesLoaded.IsCompleted)
         {
-            here = new WhoIsHere(now.CountWith(Me), now.Names, now.WritingBeside(Me), now.Faces);
+            here = new WhoIsHere(count, presence.Names, presence.WhoElseIsWriting(Me), presence.Faces);
             return;
         }
 
-        here = here with { Count = now.CountWith(Me) };
-        if (isNew && RendererInfo.IsInteractive)
-            _ = now.Named.ContinueWith(_ => InvokeAsync(Render), TaskScheduler.Default).Unwrap();
+        here = here with { Count = count };
+        if (hasChanged && RendererInfo.IsInteractive)
+            RenderAfter(presence.NamesLoaded);
     }
+
+    private void RenderAfter(Task loading) => _ = loading.ContinueWith(_ => InvokeAsync(Render), TaskScheduler.Default).Unwrap();
 
     private void RenderLater() =>
         delayedRender ??= Clock.CreateTimer(_ => _ = InvokeAsync(Render), null, RenderDelay(), Timeout.InfiniteTimeSpan);
 
     /// <summary>
-    /// The delay is random, so that pages don't all render at once. It ends on a tick of the clock, so that several pages share one
-    /// wake-up of a thread, which costs as much as a row.
+    /// The delay is random, so that pages don't all render at once. It ends on a multiple of <see cref="TickMs"/>, so that
+    /// many pages' timers fire together, which is cheaper.
     /// </summary>
     private TimeSpan RenderDelay()
     {
@@ -128,4 +132,8 @@ public sealed partial class Discussion
         delayedRender?.Dispose();
         delayedRender = null;
     }
+
+    /// <summary>The page renders at once when any of these changes, even in a crowd, since the change may hide a post.</summary>
+    /// <param name="LastOtherChange">The version of the last event that was neither a post nor an agreement.</param>
+    private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastOtherChange);
 }

@@ -19,8 +19,11 @@ public sealed partial class Discussion : LiveComponent
     internal static readonly PageTab[] PageTabs =
     [
         new("posts", "Posts"),
-        new("overview", "Overview", "motion-", "poll-", "proposed-motions", "what-happened",
-            "opening-post", "where-we-stand", "thread-summary", "best-points", "open-questions", "our-groups"),
+        new("overview", "Overview", Anchors:
+        [
+            "motion-", "poll-", "proposed-motions", "what-happened", "opening-post",
+            "where-we-stand", "thread-summary", "best-points", "open-questions", "our-groups",
+        ]),
     ];
 
     /// <summary>The scripts that its buttons need before the page is live.</summary>
@@ -45,10 +48,10 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>A post that gets the focus once the thread is shown.</summary>
     [Parameter] public PostId? OpensAt { get; set; }
 
-    /// <summary>The tab that its own page's address asks for on a phone. Later the browser switches them (threads.js).</summary>
+    /// <summary>The tab named in the URL. Only a phone shows tabs, and the browser switches them from then on (threads.js).</summary>
     [Parameter] public PageTab? Tab { get; set; }
 
-    /// <summary>Set on a meeting's page, where it opens at what was written since its item was called.</summary>
+    /// <summary>Set on a meeting's page. The discussion then opens at the posts written since the agenda item was called.</summary>
     [Parameter] public InMeeting? Meeting { get; set; }
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
@@ -113,7 +116,7 @@ public sealed partial class Discussion : LiveComponent
         }
 
         thread = await Watch(Thread, present: true);
-        if (thread.View?.Head?.Group is { } group && MayHaveHiddenSeatIn(group))
+        if (thread.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
             ownGroup = await Watch(group);
         if (!isRecusalRead)
             await ReadRecusal();
@@ -133,7 +136,8 @@ public sealed partial class Discussion : LiveComponent
         }
     }
 
-    private bool MayHaveHiddenSeatIn(GroupId group) => group.KeepsOwnRecord() && thread?.Viewer?.Profile.RoleIn(group) is not null;
+    /// <summary>A caucus lets its members hide that they belong to it. Writing where everyone reads would reveal that.</summary>
+    private bool MayBeHiddenMemberOf(GroupId group) => group.KeepsOwnRecord() && thread?.Viewer?.Profile.RoleIn(group) is not null;
 
     private ShownDiscussion Snapshot(DiscussionModel shown)
     {
@@ -143,11 +147,11 @@ public sealed partial class Discussion : LiveComponent
         {
             State = thread!.State,
             Here = here,
-            OwnRows = rows.DrawnByBlazor,
+            BlazorRows = rows.DrawnByBlazor,
             RowChannel = channel?.Id,
             Meeting = Meeting,
             Recusal = recusal,
-            MustAskBeforeWriting = isForAllMembers && ownGroup?.View?.Privacy.MustAsk(Me, Thread) == true,
+            MustConfirmRevealingMembership = isForAllMembers && ownGroup?.View?.Privacy.MustAsk(Me, Thread) == true,
         };
     }
 

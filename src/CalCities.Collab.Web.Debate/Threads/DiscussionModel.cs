@@ -17,35 +17,43 @@ internal sealed class DiscussionModel
     private readonly bool isPage;
     private PostWindow allPosts;
     private FilteredPosts? filtered;
-    private Versions read;
+
+    /// <summary>The versions of the posts that she has read.</summary>
+    private Versions readVersions;
+
     private DateOnly today;
-    private (PostId After, ThreadLine Line)[] lines = [];
+    private (PostId After, ThreadLine Line)[] inserts = [];
 
     /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
     /// <param name="latest">How many of the latest posts it opens with.</param>
-    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions read, bool isPage, int latest)
+    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readVersions, bool isPage, int latest)
     {
         View = view;
         Viewer = viewer;
         this.today = today;
-        this.read = read;
+        this.readVersions = readVersions;
         this.isPage = isPage;
         HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
         IsLong = view.Posts.Count > PostsOnAScreen;
-        OpensOnOverview = IsLong && read.Runs.IsEmpty && !HasWritten;
+        var hasReadNothing = readVersions.Runs.IsEmpty;
+        OpensOnOverview = IsLong && hasReadNothing && !HasWritten;
         allPosts = PostWindow.AtEnd(view.Posts.Count, latest);
-        Unread = new(view, read, viewer.Member, allPosts.From);
+        Unread = new UnreadPosts(view, readVersions, viewer.Member, allPosts.From);
         if (isPage && Unread.FirstNew is { } first)
             allPosts.Include(view.Find(first)!.Number - 1);
         Reader = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, []).WithRights(viewer.Profile, view, isPage);
-        PlaceLines();
+        PlaceInserts();
     }
 
     /// <summary>The thread, without what this reader may not see.</summary>
     public ThreadView View { get; private set; }
 
+    /// <summary>The reader, with her profile.</summary>
     public Viewer Viewer { get; private set; }
+
+    /// <summary>The state of the rows for her: her rights in them, and what she has opened or was refused.</summary>
     public PostReader Reader { get; private set; }
+
     public UnreadPosts Unread { get; }
     public bool HasWritten { get; private set; }
     public PostFilter Filter { get; private set; } = PostFilter.None;
@@ -66,7 +74,7 @@ internal sealed class DiscussionModel
     /// <summary>Why her last post or edit was refused. Null if it wasn't.</summary>
     public Refusal? DraftRefusal { get; private set; }
 
-    /// <summary>Only a reader who sees the end of the posts has old ones dropped from the page for new ones.</summary>
+    /// <summary>True while the last post is on her screen. Only then are old posts dropped from the page as new ones come.</summary>
     public bool IsEndInSight { get; set; } = true;
 
     /// <summary>False for those who serve the group without a vote.</summary>
@@ -78,6 +86,8 @@ internal sealed class DiscussionModel
 
     /// <summary>Null while nothing is filtered.</summary>
     public int? Matches => filtered?.Window.Count;
+
+    public bool IsFiltered => filtered is not null;
 
     public PostList Posts => filtered is null ? PostList.Of(View, allPosts, today) : new(View, filtered.Shown, today);
 
@@ -95,7 +105,7 @@ internal sealed class DiscussionModel
         if (isMoreThanPosts || added.HasQuestion)
             Reader = Reader.WithRights(viewer.Profile, view, isPage);
         if (isMoreThanPosts)
-            PlaceLines();
+            PlaceInserts();
         return added.AnnouncementFor(viewer.Member);
     }
 
@@ -103,7 +113,7 @@ internal sealed class DiscussionModel
     {
         Filter = filter;
         var showsAll = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed);
-        filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, read);
+        filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, readVersions);
     }
 
     /// <summary>The post whose row holds what an address's anchor names: "post-a1", "number-12", "latest" or "card-poll-1".</summary>
@@ -113,8 +123,7 @@ internal sealed class DiscussionModel
         ["latest"] => View.Posts.LastOrDefault(),
         ["number", var digits] when int.TryParse(digits, CultureInfo.InvariantCulture, out var number) =>
             View.Posts.ElementAtOrDefault(number - 1),
-        ["card", var name] when View.Questions.FirstOrDefault(one => one.Question == GroupQuestion.Parse(name)).After is { } after =>
-            View.Find(after),
+        ["card", var name] => PostBeforeCard(name),
         _ => null,
     };
 
@@ -138,7 +147,7 @@ internal sealed class DiscussionModel
     /// <summary>True if fewer posts are unread now.</summary>
     public bool MarkRead(Versions seen)
     {
-        read = read.With(seen.Runs);
+        readVersions = readVersions.With(seen.Runs);
         return Unread.MarkRead(seen);
     }
 
@@ -147,7 +156,7 @@ internal sealed class DiscussionModel
     public void SetProgress(ThreadProgress progress)
     {
         Progress = progress;
-        PlaceLines();
+        PlaceInserts();
     }
 
     /// <summary>Opens or closes a part of a post's row, for this reader alone.</summary>
@@ -227,13 +236,20 @@ internal sealed class DiscussionModel
         Reader = Reader with { Refusals = refusals };
     }
 
+    /// <summary>The card of a motion or poll, such as "poll-1", is in the row of the post before it.</summary>
+    private PostView? PostBeforeCard(string name)
+    {
+        var card = View.Questions.FirstOrDefault(asked => asked.Question == GroupQuestion.Parse(name));
+        return card.After is { } post ? View.Find(post) : null;
+    }
+
     private bool HasConditionsToOffer(Stance stance)
     {
         var haveOthersNamedAny = StrawPoll.ConditionsIn(View.Polls)?.OpenChoices.Any() == true;
         return stance == Stance.IfAmended || (stance == Stance.Against && haveOthersNamedAny);
     }
 
-    /// <summary>An edited post keeps its stance, unless its writer chose another. Null where the command may name none.</summary>
+    /// <summary>An edited post keeps its stance, unless she chose another. Null for a question, or if she takes no stance.</summary>
     private Stance? StanceAfterEdit(PostId id, Stance chosen)
     {
         if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
@@ -243,14 +259,14 @@ internal sealed class DiscussionModel
         return isNewStanceChosen ? chosen : post.Stance;
     }
 
-    /// <summary>Puts cards and what happened between the posts. New lines redraw their rows, so equal ones are left alone.</summary>
-    private void PlaceLines()
+    /// <summary>Inserts the cards of motions and polls, and notes of events, between the posts. Equal ones aren't redrawn.</summary>
+    private void PlaceInserts()
     {
         var now = isPage ? ThreadLine.In(View, Progress?.Results ?? []).ToArray() : [];
-        if (now.SequenceEqual(lines))
+        if (now.SequenceEqual(inserts))
             return;
 
-        lines = now;
+        inserts = now;
         Reader = Reader with { Lines = now.ToLookup(placed => placed.After, placed => placed.Line) };
     }
 }

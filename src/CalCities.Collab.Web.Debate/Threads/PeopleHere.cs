@@ -24,11 +24,11 @@ internal sealed class PeopleHere
     {
         here = [.. passing.Select(one => one.Member)];
         writers = [.. passing.Where(one => one.Kind is PresenceSignal.Writing).Select(one => one.Member)];
-        Named = Name(queries);
+        NamesLoaded = Name(queries);
     }
 
     /// <summary>Completes when the names are known, or can't be had.</summary>
-    public Task Named { get; }
+    public Task NamesLoaded { get; }
 
     /// <summary>Of those who are here, the first twenty.</summary>
     public string Names { get; private set; } = "";
@@ -43,7 +43,7 @@ internal sealed class PeopleHere
     /// <summary>The viewer is here, whether or not the others have heard of it.</summary>
     public int CountWith(MemberId viewer) => here.Count + (here.Contains(viewer) ? 0 : 1);
 
-    public string WritingBeside(MemberId viewer)
+    public string WhoElseIsWriting(MemberId viewer)
     {
         var others = writers.Length - (writers.Contains(viewer) ? 1 : 0);
         if (others == 0)

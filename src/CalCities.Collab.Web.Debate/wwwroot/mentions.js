@@ -2,7 +2,7 @@
 import { after, call } from './circuit.js';
 
 /** A name that is taken goes into `box`, and with its member's id into `known`. */
-export function suggestNames({ box, list, heard, owner, known, taken, warn }) {
+export function suggestNames({ box, list, liveRegion, owner, known, onPicked, warn }) {
     let people = [], at = -1, asked = 0;
     const askLater = after(120, ask);
 
@@ -36,7 +36,7 @@ export function suggestNames({ box, list, heard, owner, known, taken, warn }) {
         }));
         list.hidden = !found.length;
         const count = `${found.length} ${found.length === 1 ? 'person' : 'people'}`;
-        heard.textContent = found.length ? `${count}: arrow keys choose, Enter takes` : '';
+        liveRegion.textContent = found.length ? `${count}: arrow keys choose, Enter takes` : '';
         point();
     }
 
@@ -63,7 +63,7 @@ export function suggestNames({ box, list, heard, owner, known, taken, warn }) {
         if (!person.cannotRead) known.set(person.name, person.id);
         box.setRangeText(`${person.name} `, start, end, 'end');
         close();
-        taken();
+        onPicked();
         if (person.cannotRead) warn(`${person.name} can’t read this discussion, and won’t be told.`);
     }
 

@@ -1,6 +1,6 @@
 // Queues a writing box's posts, and sends them to its Composer on the server. A post stays in the box until the hub answers. In a
 // discussion, one that has to wait is set aside above the box, so that she can write the next.
-import { call, line } from './circuit.js';
+import { call, connection } from './circuit.js';
 import { handOver } from './draft-saver.js';
 import { isLate, newId, queueAt } from './press-queue.js';
 
@@ -14,7 +14,7 @@ import { isLate, newId, queueAt } from './press-queue.js';
  * @property {string} text
  * @property {string} [audience] Where its writer saw it going.
  * @property {Draft} [pressed] The draft at the time of the press, while its text is still in the box.
- * @property {Draft} [draft] Its own draft, once it is set aside.
+ * @property {Draft} [draft] Its own draft, once it is set aside. A post without one is still in the box.
  * @property {boolean} [isReplaced] She typed over it before the hub answered.
  * @property {string} [refusal]
  */
@@ -22,6 +22,9 @@ import { isLate, newId, queueAt } from './press-queue.js';
 /** @typedef {{ key: string, refusal: string | null, isUnsure?: boolean, isQuestion?: boolean }} PostAnswer PostAnswer.cs */
 
 export const newKey = () => newId().slice(0, 20);
+
+/** @param {QueuedPost} post */
+const isSetAside = post => !!post.draft;
 
 /** The hub tidies white space and control characters, so texts are compared without them. @param {string | null} text */
 export const lettersOf = text => text?.normalize().replace(/[\s\p{C}]/gu, '');
@@ -54,12 +57,12 @@ export class PostSender {
     get hasWaitingPosts() { return this.queue.waiting.length > 0; }
 
     /** The waiting post whose text is still in the box. @returns {QueuedPost | undefined} */
-    get postInBox() { return this.queue.waiting.find(press => !press.command.draft)?.command; }
+    get postInBox() { return this.queue.waiting.find(press => !isSetAside(press.command))?.command; }
 
     /** True if what the box holds now is waiting to be sent. */
     get isDraftQueued() { return this.postInBox?.revision === this.box.draft.revision; }
 
-    get postsSetAside() { return this.queue.waiting.map(press => press.command).filter(post => post.draft); }
+    get postsSetAside() { return this.queue.waiting.map(press => press.command).filter(isSetAside); }
 
     connect() {
         this.disconnect = this.queue.connect(presses => this.send(presses[0]));
@@ -77,17 +80,17 @@ export class PostSender {
         const command = { key, revision, text, audience: box.audience(), pressed: box.draft };
         this.dropPostInBox();
 
-        // No address sends an edit, since a reload discards it.
+        // A reload discards an edit, so its press names no page that she could reopen to send it.
         if (box.settings.isEdit) this.queue.add({ command, name: 'Your edit', page: '' });
         else this.queue.add({ command, name: 'Your post' });
 
         if (!box.draft.citation?.replyTo) box.root.dispatchEvent(new Event('posting', { bubbles: true }));
-        const mustWait = line.isDown || !this.queue.next;
-        if (mustWait) this.setAside();
+        const isBehindRefusedPost = !this.queue.next;
+        if (connection.isDown || isBehindRefusedPost) this.setAside();
     }
 
     dropPostInBox() {
-        this.queue.store(this.queue.waiting.filter(press => press.command.draft));
+        this.queue.store(this.queue.waiting.filter(press => isSetAside(press.command)));
     }
 
     setAside() {
@@ -180,6 +183,8 @@ export class PostSender {
     async askIfPosted(post) {
         const { box } = this;
         const key = post.key ?? box.draft.key;
+
+        // The hub answers with the text that was posted, with '' if none was, or with null if it can't tell yet.
         const posted = await call(box.owner, 'TextPostedUnder', key);
         if (posted === null) return { key, refusal: null, isUnsure: true };
 
@@ -214,6 +219,8 @@ export class PostSender {
         post.key = answer.key;
         post.refusal = answer.refusal;
         post.draft = { ...draft, key: answer.key, asked: answer.isQuestion ? answer.refusal : undefined };
+
+        // A later post that is still in the box now has to wait too.
         this.setAside();
         return 0;
     }

@@ -1,5 +1,7 @@
 // The writing box. It holds the draft, and works before the page is live. post-sender.js sends its posts.
-import { call, line } from './circuit.js';
+// After a press of Post, the post is queued, and its text stays in the box until the hub answers. If it has to wait, as without a
+// connection, it is "set aside": it is listed above the box, and the box is emptied for the next post.
+import { call, connection } from './circuit.js';
 import { showCitation, showFiles, showLength, showWaiting } from './composer-parts.js';
 import { DraftSaver, handOver } from './draft-saver.js';
 import { draftKeys, storedDraft } from './drafts.js';
@@ -22,7 +24,7 @@ import { lettersOf, newKey, PostSender } from './post-sender.js';
  * @property {Citation | null} citation
  * @property {AttachedFile[]} files
  * @property {number} [replaces] For an edit, which of the post's texts it was begun from.
- * @property {string} [asked] The hub's question about it, which the next press of Post answers.
+ * @property {string} [asked] A warning that the hub gave about it. The next press of Post confirms it.
  */
 
 const blank = { text: '', stance: 'None', known: [], citation: null, files: [] };
@@ -31,6 +33,12 @@ const repeatedKeyWithin = 700;
 
 /** @param {number} number */
 const withCommas = number => number.toLocaleString('en-US');
+
+/** The older draft's text, unless the newer one is empty or contains it. @param {Draft} older @param {Draft} newer */
+function overwrittenText(older, newer) {
+    const isLost = newer.text !== '' && !newer.text.includes(older.text.trim());
+    return isLost ? older.text : '';
+}
 
 export class WritingBox {
     /** Its Composer on the server. Null until the page is live. @type {Owner | null} */
@@ -57,26 +65,25 @@ export class WritingBox {
         this.saver = new DraftSaver(this, saved.revision);
 
         // The box starts with the newer of the hub's draft and this browser's.
-        const hubs = { ...saved, text: this.textarea.defaultValue };
-        const own = carried ?? this.stored.read();
-        const isOwnNewer = !!own && own.revision >= hubs.revision;
-        const isOwnLost = !!own && own.revision < hubs.revision && !!hubs.text && !hubs.text.includes(own.text.trim());
+        const serverDraft = { ...saved, text: this.textarea.defaultValue };
+        const localDraft = carried ?? this.stored.read();
+        const isLocalNewer = !!localDraft && localDraft.revision >= serverDraft.revision;
 
         /** @type {Draft} */
-        this.draft = isOwnNewer ? { ...hubs, ...own } : hubs;
+        this.draft = isLocalNewer ? { ...serverDraft, ...localDraft } : serverDraft;
 
-        /** What this tab had, if another has since written a draft without it. @type {string} */
-        this.displacedText = isOwnLost ? own.text : '';
+        /** This tab's text, if a newer draft from another tab or device has overwritten it. composer.js offers it back. */
+        this.displacedText = localDraft && !isLocalNewer ? overwrittenText(localDraft, serverDraft) : '';
 
         this.mentions = new Map([...saved.known, ...this.draft.known]);
         this.showFirstDraft();
         this.names = suggestNames({
             box: this.textarea,
             list: this.find('[role="listbox"]'),
-            heard: this.find('[data-part="heard"]'),
+            liveRegion: this.find('[data-part="heard"]'),
             known: this.mentions,
             owner: () => this.owner,
-            taken: () => this.readFields(),
+            onPicked: () => this.readFields(),
             warn: (/** @type {string} */ sentence) => this.say(sentence),
         });
         this.readFields();
@@ -84,8 +91,7 @@ export class WritingBox {
         this.listen();
 
         if (settings.isEdit) this.startEditing();
-        const hasUnsavedEdit = draftKeys(`${this.sender.queue.key}/`).length > 0;
-        if (hasUnsavedEdit) {
+        if (this.hasUnsentEdit()) {
             this.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
         }
     }
@@ -98,6 +104,11 @@ export class WritingBox {
 
     /** @param {string} selector */
     find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
+
+    /** The queue of an edit is stored under this box's key, a slash and the post's id. */
+    hasUnsentEdit() {
+        return draftKeys(`${this.sender.queue.key}/`).length > 0;
+    }
 
     /** What she typed before this script was loaded goes after the draft. */
     showFirstDraft() {
@@ -141,7 +152,7 @@ export class WritingBox {
         on(textarea, 'blur', () => setTimeout(this.names.close, 200));
         on(textarea, 'beforeinput', event => this.refuseTooMuchText(event));
         on(textarea, 'keydown', event => this.onKey(event));
-        takeFiles(root, { isConnected: () => !!this.owner && !line.isDown, say: words => this.say(words), on });
+        takeFiles(root, { isConnected: () => !!this.owner && !connection.isDown, say: words => this.say(words), on });
 
         // A paused page's Composer has ended with its circuit.
         on(window, 'beforeresume', () => {
@@ -192,7 +203,7 @@ export class WritingBox {
         if (!isShortcut) return;
         event.preventDefault();
 
-        // A held or repeated key must not answer a question that the first press brings up.
+        // A held or repeated key must not confirm a warning that the first press brings up.
         const text = this.textarea.value;
         const isRepeat = text === this.shortcut.text && event.timeStamp - this.shortcut.at < repeatedKeyWithin;
         if (event.repeat || isRepeat) return;
@@ -251,7 +262,7 @@ export class WritingBox {
         setText(message, sentence);
         message.hidden = !sentence;
 
-        // The form above this box may have grown with its question.
+        // The form above this box may have grown, and pushed the message out of sight.
         if (sentence && this.root.closest('.new-thread')) message.scrollIntoView({ block: 'nearest' });
     }
 
@@ -311,7 +322,10 @@ export class WritingBox {
         return '';
     }
 
-    /** Where the writer sees the post going. In a form that has fields for it, they know a round trip before the box does. */
+    /**
+     * The group and readers that the writer sees the post going to. A form's own fields for them are read first, because
+     * data-audience changes only after a round trip to the server.
+     */
     audience() {
         const fields = [...this.root.parentElement?.querySelectorAll('[data-audience-part]:is(select, :checked)') ?? []];
         if (!fields.length) return this.root.dataset.audience;
@@ -375,8 +389,9 @@ export class WritingBox {
         if (!posted || key !== this.draft.key || this.sender.postInBox) return;
 
         const { value, defaultValue } = this.textarea;
-        const hasNothingNew = value === defaultValue || lettersOf(posted)?.startsWith(lettersOf(value) ?? '');
-        if (hasNothingNew) this.clear(newKey(), { isElsewhere: true });
+        const isUntouched = value === defaultValue;
+        const isAlreadyInPost = lettersOf(posted)?.startsWith(lettersOf(value) ?? '');
+        if (isUntouched || isAlreadyInPost) this.clear(newKey(), { isElsewhere: true });
         else this.change({ key: newKey() });
     }
 
@@ -399,7 +414,7 @@ export class WritingBox {
     connect(owner) {
         this.owner = owner;
         this.sender.connect();
-        line.onReconnect.add(this.saver.saveSoon);
+        connection.onReconnect.add(this.saver.saveSoon);
         this.saver.saveSoon();
         this.names.askLater();
         if (!this.draft.revision || this.sender.hasWaitingPosts) return;
@@ -412,7 +427,7 @@ export class WritingBox {
         this.owner = null;
         this.readFields();
         this.sender.stop();
-        line.onReconnect.delete(this.saver.saveSoon);
+        connection.onReconnect.delete(this.saver.saveSoon);
         this.listening.abort();
     }
 }

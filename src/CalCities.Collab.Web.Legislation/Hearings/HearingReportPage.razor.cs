@@ -41,7 +41,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private HearingId Hearing => new(Id);
     private HearingView View => watch?.View ?? HearingView.Nothing;
     private BillHeard? UpNow => SharedHearing.Of(View).UpNow;
-    private BillHeard? NextInSession => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
+    private BillHeard? NextOnceBegun => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
     private bool ShowsPositions => View.Bills.Length <= MaxPositions;
     private LetterRules Rules => rules?.Result ?? LetterRules.Initial;
     private DateTimeOffset Now => Clock.GetUtcNow();

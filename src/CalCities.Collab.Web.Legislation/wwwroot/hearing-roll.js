@@ -5,7 +5,7 @@ import { after } from './circuit.js';
 import { setText } from './notes.js';
 import { newId, rollQueueAt } from './press-queue.js';
 
-/** The hub's answer to a press can arrive this long before the page that shows it. A press that takes longer is said to wait. */
+/** The page shows a recorded press within this time. One that is unanswered for longer is reported as waiting. */
 const shownWithin = 3000;
 
 const markVoteKind = 'hearings.mark-vote';

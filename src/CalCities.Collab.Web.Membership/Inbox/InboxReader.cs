@@ -41,11 +41,11 @@ public sealed class InboxReader(IGrainFactory grains)
     public async Task Undo(MemberId member, MarkChange change)
     {
         await grains.GetGrain<IInboxGrain>(member.Value).Undo(change);
-        Tell(member, isUndo: true);
+        NotifyMarksChanged(member, isUndo: true);
     }
 
     /// <summary>Says that a member's marks have moved elsewhere.</summary>
-    public void Tell(MemberId member, bool isUndo = false)
+    public void NotifyMarksChanged(MemberId member, bool isUndo = false)
     {
         foreach (var moved in shown.GetValueOrDefault(member, []))
             moved(isUndo);
@@ -54,7 +54,7 @@ public sealed class InboxReader(IGrainFactory grains)
     private async Task<MarkChange> Mark(MemberId member, InboxMarks read)
     {
         var change = await grains.GetGrain<IInboxGrain>(member.Value).Mark(read);
-        Tell(member);
+        NotifyMarksChanged(member);
         return change;
     }
 

@@ -6,17 +6,17 @@
 const answerWithin = 45_000;
 
 /** The connection. @type {{ isDown: boolean, isPaused: boolean, onReconnect: Set<() => void> }} */
-export const line = { isDown: false, isPaused: false, onReconnect: new Set() };
+export const connection = { isDown: false, isPaused: false, onReconnect: new Set() };
 
 /** @type {Set<(why: Error) => void>} */
 const openCalls = new Set();
 
 document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', event => {
     const { state } = /** @type {CustomEvent} */ (event).detail;
-    line.isDown = state !== 'hide';
-    line.isPaused = state === 'paused';
-    if (line.isDown) for (const fail of openCalls) fail(new Error('The connection was lost.'));
-    else for (const act of line.onReconnect) act();
+    connection.isDown = state !== 'hide';
+    connection.isPaused = state === 'paused';
+    if (connection.isDown) for (const fail of openCalls) fail(new Error('The connection was lost.'));
+    else for (const act of connection.onReconnect) act();
 });
 
 /** Until the first look has gone (first-look.js), what the circuit draws is not on the screen. */
@@ -45,7 +45,7 @@ export async function reloadIfStartFailed() {
  */
 export function call(owner, method, ...args) {
     return new Promise((done, fail) => {
-        if (!owner || line.isDown) return fail(new Error('There is no connection.'));
+        if (!owner || connection.isDown) return fail(new Error('There is no connection.'));
         const timer = setTimeout(() => fail(new Error('No answer.')), answerWithin);
         openCalls.add(fail);
         owner.invokeMethodAsync(method, ...args).then(done, fail).finally(() => { clearTimeout(timer); openCalls.delete(fail); });

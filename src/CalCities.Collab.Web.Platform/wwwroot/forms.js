@@ -1,5 +1,5 @@
 // What the browser does for every SendForm. The hub counts the submits that it has answered in the form's data-answered.
-import { line } from './circuit.js';
+import { connection } from './circuit.js';
 
 /** A press that takes longer than this seems to have been ignored. */
 const patience = 3000;
@@ -39,14 +39,14 @@ addEventListener('submit', event => {
     const form = event.target;
     if (!(form instanceof HTMLFormElement) || !('answered' in form.dataset)) return;
     awaitAnswer(form);
-    if (!line.isDown) return;
+    if (!connection.isDown) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     say(form, 'This wasn’t sent, because the connection is lost. Your answers are kept. Press again once it is back.');
 }, true);
 
 // If the press did reach the hub, its answer follows and takes this away.
-line.onReconnect.add(() => {
+connection.onReconnect.add(() => {
     for (const form of unanswered.keys()) say(form, 'The connection is back, but the hub hasn’t answered this form. Press again.');
 });
 

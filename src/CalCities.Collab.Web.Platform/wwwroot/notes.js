@@ -1,7 +1,7 @@
 // Messages that a script shows above the page, and the two helpers that write to the page.
 
-/** @param {string} tag @param {object} values */
-export const create = (tag, values) => Object.assign(document.createElement(tag), values);
+/** @param {string} tag @param {object} properties */
+export const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
 /**
  * Changes an element's text only if it differs, because a screen reader would read the same words again.
@@ -22,7 +22,7 @@ function listOfNotes() {
  * @param {string} sentence
  * @param {Record<string, () => void>} buttons What each button does, by its label.
  */
-export function notify(sentence, buttons = { Dismiss() { } }) {
+export function notify(sentence, buttons = { Dismiss: () => { } }) {
     const note = create('div', { className: 'row', role: 'alert' });
     listOfNotes().append(note);
     note.append(create('p', { textContent: sentence, style: 'flex: 100%; margin: 0' }));

@@ -1,6 +1,6 @@
 // A tab that has been hidden for five minutes gives up its circuit. It gets a new one when it is seen again, or when one of the
 // member's own groups starts to meet, so that a call to vote arrives.
-import { line } from './circuit.js';
+import { connection } from './circuit.js';
 import { queues } from './press-queue.js';
 
 /** @typedef {{ identity: string, isMeeting: boolean }} Status See PausedTabs.cs. */
@@ -22,7 +22,7 @@ let paused = null;
 let hiddenAt = Date.now(), pathWithInput = '', checking = Promise.resolve();
 
 function canPause() {
-    if (!document.hidden || Date.now() - hiddenAt < pauseAfter || line.isDown) return false;
+    if (!document.hidden || Date.now() - hiddenAt < pauseAfter || connection.isDown) return false;
     if (!readingPages.test(location.pathname) || pathWithInput === location.pathname) return false;
     return !document.querySelector(unfinished) && [...queues.values()].every(queue => !queue.waiting.length);
 }
@@ -79,7 +79,7 @@ async function check() {
         const since = Date.now();
         await blazor().pauseCircuit().catch(() => false);
         // After a reconnect, Blazor returns true without pausing, and resuming would then end the circuit. Only its event tells.
-        if (!line.isPaused) return;
+        if (!connection.isPaused) return;
         paused = { identity: status.identity, since, unlock: holdLock() };
         // The tab won't hear if a post is withheld, so what it shows now is never shown again. A new circuit draws a new <main>.
         document.querySelector('main')?.setAttribute('data-paused', '');

@@ -18,7 +18,7 @@ import { isLate, queueAt, rollQueueAt } from './press-queue.js';
 
 /** @typedef {import('./press-queue.js').Press} Press */
 
-// A circuit takes 32 KB at once, and a press with all its earlier ids has nearly one.
+// A circuit takes 32 KB in a message, and a press with all its earlier ids is nearly 1 KB.
 const maxBatch = 30;
 
 const httpTimeout = 2500;

@@ -1,6 +1,6 @@
 // The queue of presses: posts, ballots, agreements, answers and a roll's entries. A press is stored at once, with its command's id, and
 // sent in its turn until the hub has answered it. So it outlasts a lost connection or a closed tab, and is recorded once.
-import { line } from './circuit.js';
+import { connection } from './circuit.js';
 import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
 
 /**
@@ -9,7 +9,8 @@ import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
  * @property {number} at When it was pressed.
  * @property {string} [name] What messages call it, such as "Your post".
  * @property {string} [page] The address that sends it when it is opened, if the person has left.
- * @property {string} [subject] What it chooses for. Its command then lists the ids of the `earlier` presses on that subject.
+ * @property {string} [subject] The thing that it sets, such as one poll's answer. It supersedes earlier presses on that, whose
+ *   ids its command lists as `earlier`.
  * @property {any} [source] What the script that queued it needs to show it as waiting. It isn't sent.
  */
 
@@ -60,6 +61,7 @@ export class PressQueue {
     constructor(place) {
         this.key = keyPrefix + place;
 
+        // An earlier release stored a single press, and no list.
         const stored = storedDraft(this.key).read() ?? [];
         /** @type {Press[]} */
         this.waiting = [stored].flat();
@@ -67,7 +69,7 @@ export class PressQueue {
         /** The last command for each subject, answered or not. */
         this.latest = new Map(this.waiting.map(press => [press.subject, press.command]));
 
-        line.onReconnect.add(() => this.deliver());
+        connection.onReconnect.add(() => this.deliver());
     }
 
     /** The press to send now. There is none while a refused press holds the queue. */
@@ -116,10 +118,16 @@ export class PressQueue {
         if (!isStored) stored.remove();
 
         dispatchEvent(new Event('presses'));
-        if (!this.waitsFor?.isStalled) this.waitsFor?.deliver();
+        this.wakeOtherQueue();
     }
 
-    /** The first presses, up to one that came after the other queue's next press. */
+    /** The two queues wait for each other, so a change in this one may let the other send. A stalled one has its own timer. */
+    wakeOtherQueue() {
+        const other = this.waitsFor;
+        if (other && !other.isStalled) other.deliver();
+    }
+
+    /** The presses that may be sent now: those made no later than the other queue's oldest. */
     pressesInTurn() {
         const other = this.waitsFor?.next;
         const end = other ? this.waiting.findIndex(press => other.at < press.at) : -1;
@@ -139,7 +147,10 @@ export class PressQueue {
         // Presses may have been added or replaced during the call.
         const answered = sent.slice(0, answeredCount);
         const left = this.waiting.filter(press => !answered.includes(press));
-        this.isStalled = left[0] === next && !next.command.refusal;
+
+        // A sender holds the queue by putting a refusal on the command. That press has its answer, so the queue isn't stalled.
+        const isHeld = !!next.command.refusal;
+        this.isStalled = left[0] === next && !isHeld;
         this.store(left);
 
         const hasSameSender = this.send === send;
@@ -158,7 +169,7 @@ export function queueAt(place) {
     return queue;
 }
 
-/** A roll's entries have their own queue, so that the caller's own ballot doesn't replace them. @param {string} stream */
+/** A roll's entries have their own queue, so that the clerk's own ballot doesn't replace them. @param {string} stream */
 export function rollQueueAt(stream) {
     const queue = queueAt(`roll-call ${stream}`);
     queue.retryAfter = resendRollEvery;

@@ -3,8 +3,8 @@
 //   data-undo            on a button: the command that is sent instead while the button is chosen
 //   data-name            on a button: what messages call its press, such as "Your vote of Yes"
 //   data-stream          on or around it: the stream that the command goes to
-//   data-press-subject   on or around it: what the press chooses for, such as "post-p1"
-//   data-seen            around it: what the page knows, by which the hub orders her choices (PressKnowledge)
+//   data-press-subject   on or around it: what the press is about, such as "post-p1"
+//   data-seen            around it: the version that the page shows, so that a late press can't override a newer choice (PressKnowledge)
 //   data-last-only       around it: a press replaces those that wait
 //   data-several         around buttons of which she can choose more than one
 import './shell.js';
@@ -55,6 +55,8 @@ function nameOf(button) {
 /** @param {HTMLElement} button */
 function enqueue(button) {
     const waiting = waitingPressFor(button);
+
+    // A press's source is the data-press or data-undo that it was made from. A waiting press is newer than what the page shows.
     const isChosen = waiting ? waiting.source === button.dataset.press : button.ariaPressed === 'true';
     const source = nextCommand(button, isChosen);
     const stream = around(button, 'stream');
@@ -74,7 +76,7 @@ function showRecordedOnFirstLook(press) {
     const isUndone = !!button && button.dataset.undo === press.source;
     const group = button?.parentElement;
     for (const other of group?.querySelectorAll(':not([data-several]) > [aria-pressed]') ?? []) other.ariaPressed = 'false';
-    if (button?.ariaPressed) button.ariaPressed = `${!isUndone}`;
+    if (button?.hasAttribute('aria-pressed')) button.ariaPressed = `${!isUndone}`;
     group?.toggleAttribute('data-outdated', true);
 
     const sentence = `${press.name} is ${isUndone ? 'taken back' : 'recorded'}.`;
@@ -142,4 +144,6 @@ addEventListener('beforelive', updatePage);
 addEventListener('presses', showPending);
 setInterval(checkWaitingPresses, checkEvery);
 updatePage();
+
+// This tells first-look.js that these buttons work from now on.
 document.documentElement.dataset.takesPresses = '';

@@ -1,11 +1,14 @@
-// Tells the person about presses that can't be sent, because she has left their page or their part of it has gone.
+// Tells the person about presses that can't be sent, because she has left the page or the component that sends them is gone.
 import { create, notify } from './notes.js';
 import { queues } from './press-queue.js';
 
 /** @typedef {import('./press-queue.js').PressQueue} PressQueue */
 
-/** The queues that had no sender at the last check, each with its message once that is shown. @type {Map<object, HTMLElement | null>} */
-const stranded = new Map();
+/** The queues that had no sender at the last check. @type {Set<PressQueue>} */
+const stranded = new Set();
+
+/** The message that is shown for a queue. @type {Map<PressQueue, HTMLElement>} */
+const messages = new Map();
 
 /** @param {PressQueue} queue */
 function isStranded(queue) {
@@ -29,12 +32,13 @@ function showMessage(queue) {
 export function reportStranded() {
     for (const queue of queues.values()) {
         if (!isStranded(queue)) {
-            stranded.get(queue)?.remove();
+            messages.get(queue)?.remove();
+            messages.delete(queue);
             stranded.delete(queue);
         } else if (!stranded.has(queue)) {
-            stranded.set(queue, null);
-        } else if (!stranded.get(queue)) {
-            stranded.set(queue, showMessage(queue));
+            stranded.add(queue);
+        } else if (!messages.has(queue)) {
+            messages.set(queue, showMessage(queue));
         }
     }
 }

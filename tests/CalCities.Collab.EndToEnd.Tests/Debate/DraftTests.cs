@@ -145,12 +145,12 @@ public sealed class DraftTests(SmallDemo hub, Chromium chromium)
         async Task PostWithoutAnswer(string? thenTyped = null)
         {
             await visitor.WritingBox().FillAsync(Draft);
-            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = true; }");
+            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).connection.isDown = true; }");
             await visitor.PostButton().ClickAsync();
             await Assertions.Expect(visitor.Page.GetByText("Not posted yet")).ToBeVisibleAsync();
             if (thenTyped is not null)
                 await visitor.WritingBox().FillAsync(thenTyped);
-            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = false; }");
+            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).connection.isDown = false; }");
         }
     }
 

@@ -288,7 +288,7 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
         await using var writer = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
         var page = writer.Page;
         await writer.SendsPresses();
-        await page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = true; }");
+        await page.EvaluateAsync("async () => { (await import('./circuit.js')).connection.isDown = true; }");
 
         await Press(writer, "Support");
         await Write("For it.");
@@ -300,9 +300,9 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
         await Button(writer, "Take back").Nth(1).ClickAsync();
         await page.EvaluateAsync("""
             async () => {
-                const { line } = await import('./circuit.js');
-                line.isDown = false;
-                for (const act of line.onReconnect) act();
+                const { connection } = await import('./circuit.js');
+                connection.isDown = false;
+                for (const act of connection.onReconnect) act();
             }
             """);
 

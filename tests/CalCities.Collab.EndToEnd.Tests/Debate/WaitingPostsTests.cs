@@ -46,7 +46,7 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     [Fact]
     public async Task A_post_that_waits_between_two_stances_is_marked_with_the_first()
     {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "A change of mind without a connection");
+        var thread = await SmallDemo.OpenThread(hub.Address, "A change of mind without a connection");
         await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
         await writer.SendsPresses();
         await SetConnection(writer, "show");

@@ -171,7 +171,7 @@ public sealed class KeptBallotTests(SmallDemo hub, Chromium chromium) : IClassFi
         visitor.Page.WaitForFunctionAsync("() => !Object.keys(sessionStorage).some(name => name.startsWith('unanswered'))");
 
     private static async Task SetLine(Visitor visitor, bool isDown) =>
-        await visitor.Page.EvaluateAsync("async isDown => { (await import('./circuit.js')).line.isDown = isDown; }", isDown);
+        await visitor.Page.EvaluateAsync("async isDown => { (await import('./circuit.js')).connection.isDown = isDown; }", isDown);
 
     private static async Task PressUnanswered(Visitor visitor, string choice)
     {

@@ -13,7 +13,7 @@ namespace CalCities.Collab;
 [Collection(nameof(SecondLane))]
 public sealed class TrueRecordTests(SmallDemo hub, Chromium chromium)
 {
-    private const string SetLine = "async isDown => { (await import('./circuit.js')).line.isDown = isDown; }";
+    private const string SetLine = "async isDown => { (await import('./circuit.js')).connection.isDown = isDown; }";
 
     [Fact]
     public async Task The_mover_shown_is_recorded_a_late_objection_is_told_and_a_referral_arrives()

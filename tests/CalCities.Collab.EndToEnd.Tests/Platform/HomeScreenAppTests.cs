@@ -105,7 +105,7 @@ public sealed class HomeScreenAppTests(SmallDemo hub, Chromium chromium)
     }
 
     private static async Task CutTheLine(Visitor phone) =>
-        await phone.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = true; }");
+        await phone.Page.EvaluateAsync("async () => { (await import('./circuit.js')).connection.isDown = true; }");
 
     /// <summary>A closed app loses its page and its tab's storage.</summary>
     private static async Task CloseAndOpen(Visitor phone)

@@ -32,7 +32,7 @@ public sealed class PressOrderTests(SmallDemo hub, Chromium chromium)
           };
         });
         const settle = () => new Promise(go => setTimeout(go));
-        const tryAgain = async () => { for (const act of (await import('./circuit.js')).line.onReconnect) act(); await settle(); };
+        const tryAgain = async () => { for (const act of (await import('./circuit.js')).connection.onReconnect) act(); await settle(); };
         async function pass(call) {
           call?.answer(await call.send());
           if (call) call.isOpen = false;

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Alerts;
 /// <summary>Everything that can be asked of the action alerts on a measure.</summary>
 public closed record AlertCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => this switch
     {
         Call c => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream, .. StreamOf(c.Hearing)],
         Review c => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream, .. StreamOf(c.Hearing)],

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Counts;
 
 public closed record CountCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => [new BillId(to.Key).Stream, LegislatureId.California.Stream];
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => [new BillId(to.Key).Stream, LegislatureId.California.Stream];
 
     [Kind("counts.set-lean")]
     public sealed record SetLean(LegislatorId Legislator, Lean Lean) : CountCommand;

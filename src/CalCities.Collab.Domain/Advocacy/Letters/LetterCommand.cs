@@ -8,7 +8,7 @@ namespace CalCities.Collab.Letters;
 /// <summary>Everything that can be asked of a city's letters on a measure.</summary>
 public closed record LetterCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) =>
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) =>
         this is StandApart or Begin or Finish && new CityLettersId(to.Key).Bill is var bill
             ?
             [

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Letters;
 /// <summary>Everything that can be asked of a sample letter.</summary>
 public closed record SampleCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream];
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream];
 
     /// <summary>Staff write it anew for the position in force: Markdown, whose fields stand in braces (<see cref="LetterText"/>).</summary>
     [Kind("letters.write-sample")]

@@ -16,6 +16,6 @@ internal static class AnnouncementRules
             return post.State == PostState.Hidden ? ThreadRefusals.PostHidden : ThreadRefusals.PostWithdrawn;
         if (post.IsAnnounced)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.Announced(command.Id, ThreadDecider.Line(book, by));
+        return new ThreadEvent.Announced(command.Id, ThreadDecider.BylineOf(book, by));
     }
 }

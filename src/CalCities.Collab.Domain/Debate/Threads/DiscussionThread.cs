@@ -74,7 +74,8 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
 }
 
 /// <summary>A post, as deciding needs it: the length of each revision, and who agrees.</summary>
-public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Lengths, PostState State, ImmutableHashSet<string> Agreed)
+public sealed record Entry(
+    MemberId Author, bool IsReply, ImmutableArray<int> RevisionLengths, PostState State, ImmutableHashSet<string> Agreed)
 {
     /// <summary>Whom its present text mentions, as they were called then.</summary>
     public ImmutableArray<Mention> Mentions { get; init; } = [];
@@ -85,7 +86,7 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
     public bool IsQuestion { get; init; }
 
     /// <summary>The stance that it is marked with now.</summary>
-    public required MemberStance Marked { get; init; }
+    public required MemberStance MarkedStance { get; init; }
 
     /// <summary>The post that is marked as the answer to this question.</summary>
     public PostId? Answer { get; init; }

@@ -10,7 +10,9 @@ internal static class HeadRules
         var title = PlainText.Line(c.Title);
         if (!PlainText.Fits(title, ThreadDecider.MaxTitleLength))
             return ThreadRefusals.BadTitle;
-        return title == book.About.Title ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Retitled(ThreadDecider.Line(book, by), title);
+        if (title == book.About.Title)
+            return Decision<ThreadEvent>.Accept();
+        return new ThreadEvent.Retitled(ThreadDecider.BylineOf(book, by), title);
     }
 
     /// <summary>What people wrote for their group alone never reaches more readers.</summary>
@@ -22,7 +24,7 @@ internal static class HeadRules
             return Decision<ThreadEvent>.Accept();
         if (c.Readers != Readers.GroupOnly && !(c.Readers == Readers.AllMembers && book.MayWiden))
             return ThreadRefusals.StaysInGroup;
-        return new ThreadEvent.ReadersSet(ThreadDecider.Line(book, by), c.Readers);
+        return new ThreadEvent.ReadersSet(ThreadDecider.BylineOf(book, by), c.Readers);
     }
 
     public static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>

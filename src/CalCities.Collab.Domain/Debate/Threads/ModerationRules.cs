@@ -15,7 +15,7 @@ internal static class ModerationRules
             return ThreadRefusals.PostWithdrawn;
         if (book.Pins.Count >= ThreadDecider.MaxPins)
             return ThreadRefusals.TooManyPins;
-        return new ThreadEvent.Pinned(c.Id, ThreadDecider.Line(book, by));
+        return new ThreadEvent.Pinned(c.Id, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> Unpin(ThreadBook book, ThreadCommand.Unpin c, Actor.Person by)
@@ -24,7 +24,7 @@ internal static class ModerationRules
             return ThreadRefusals.NoSuchPost;
         if (!book.Pins.Contains(c.Id.Value))
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.Unpinned(c.Id, ThreadDecider.Line(book, by));
+        return new ThreadEvent.Unpinned(c.Id, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> Hide(ThreadBook book, ThreadCommand.Hide c, Actor.Person by)
@@ -39,7 +39,7 @@ internal static class ModerationRules
         if (reason.Length > ThreadDecider.MaxReasonLength || PlainText.IsBlank(reason))
             return ThreadRefusals.BadReason;
 
-        var hidden = new ThreadEvent.Hidden(c.Id, ThreadDecider.Line(book, by), reason);
+        var hidden = new ThreadEvent.Hidden(c.Id, ThreadDecider.BylineOf(book, by), reason);
         var briefWithdrawals = SubmissionRules.WithdrawBriefsCiting(book, c.Id);
         return Decision<ThreadEvent>.Accept([hidden, .. briefWithdrawals]);
     }
@@ -52,6 +52,6 @@ internal static class ModerationRules
             return refusal;
         if (post.State != PostState.Hidden)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.Unhidden(c.Id, ThreadDecider.Line(book, by));
+        return new ThreadEvent.Unhidden(c.Id, ThreadDecider.BylineOf(book, by));
     }
 }

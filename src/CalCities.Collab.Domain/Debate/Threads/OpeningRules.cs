@@ -48,7 +48,7 @@ internal static class OpeningRules
         if (statesOutcome && closed is not null && Edits.WouldOverwrite(c.Replaces, closed.Outcome, outcome))
             return Edits.SavedMeanwhile;
 
-        var byline = ThreadDecider.Line(ThreadDecider.BookOf(state), by);
+        var byline = ThreadDecider.BylineOf(ThreadDecider.BookOf(state), by);
         var earlierOutcome = closed?.Outcome ?? "";
         ImmutableArray<ThreadEvent> events = [];
         if (closed is null)

@@ -25,11 +25,11 @@ internal static class PostRules
             ?? AttachmentRules.Validate(c.Attachments)
             ?? WithholdingRules.ValidateAttaching(book, c.Attachments)
             ?? PassageRules.Validate(book, c.Passage, context)
-            ?? ThreadDecider.AnswersFellow(context, AnsweredMembers(book, c, mentioned));
+            ?? ThreadDecider.ValidateNotAnsweringColleague(context, AnsweredMembers(book, c, mentioned));
         if (refusal is not null)
             return refusal;
 
-        var byline = ThreadDecider.Line(book, by);
+        var byline = ThreadDecider.BylineOf(book, by);
         return new ThreadEvent.Posted(c.Id, byline, c.Stance, c.InReplyTo, c.Quote, body, ToMentions(mentioned, context))
         {
             Attachments = AttachmentRules.AsRecorded(c.Attachments),
@@ -47,9 +47,9 @@ internal static class PostRules
             return ThreadRefusals.NoSuchPost;
         if (ValidateChange(post, by) is { } unchangeable)
             return unchangeable;
-        if (post.Lengths.Length > ThreadDecider.MaxEdits)
+        if (post.RevisionLengths.Length > ThreadDecider.MaxEdits)
             return ThreadRefusals.TooManyEdits;
-        var latestRevision = post.Lengths.Length - 1;
+        var latestRevision = post.RevisionLengths.Length - 1;
         if (c.Revision is not null && c.Revision != latestRevision)
             return Edits.SavedMeanwhile;
         if (c.Stance is not null && post.IsQuestion)
@@ -64,7 +64,7 @@ internal static class PostRules
         var added = mentioned.RemoveAll(member => kept.Any(mention => mention.Member == member));
         var refusal = ValidateBody(body)
             ?? ValidateMentions(book, body, added, context)
-            ?? ThreadDecider.AnswersFellow(context, mentioned);
+            ?? ThreadDecider.ValidateNotAnsweringColleague(context, mentioned);
         if (refusal is not null)
             return refusal;
         return new ThreadEvent.Edited(c.Id, body, [.. kept, .. ToMentions(added, context)]) { Stance = c.Stance };
@@ -137,11 +137,11 @@ internal static class PostRules
     {
         if (book[quote.Of] is not { State: PostState.Standing } post)
             return false;
-        if (quote.Revision < 0 || quote.Revision >= post.Lengths.Length)
+        if (quote.Revision < 0 || quote.Revision >= post.RevisionLengths.Length)
             return false;
         if (quote.Length is < 1 or > ThreadDecider.MaxQuoteLength)
             return false;
-        var latestStart = post.Lengths[quote.Revision] - quote.Length;
+        var latestStart = post.RevisionLengths[quote.Revision] - quote.Length;
         return quote.Start >= 0 && quote.Start <= latestStart;
     }
 

@@ -8,7 +8,7 @@ internal static class StanceRules
         var refusal = ValidateRight(book, by) ?? ValidateSide(book, c.Stance, by);
         if (refusal is not null)
             return refusal;
-        return new ThreadEvent.StanceSet(ThreadDecider.Line(book, by), c.Stance);
+        return new ThreadEvent.StanceSet(ThreadDecider.BylineOf(book, by), c.Stance);
     }
 
     public static Decision<ThreadEvent> Agree(ThreadBook book, ThreadCommand.Agree c, Actor.Person by, DecisionContext context)
@@ -23,14 +23,14 @@ internal static class StanceRules
             return ThreadRefusals.OwnPost;
         if (post.Agreed.Contains(by.Member.Value))
             return Decision<ThreadEvent>.Accept();
-        var latestRevision = post.Lengths.Length - 1;
+        var latestRevision = post.RevisionLengths.Length - 1;
         if (c.Revision is not null && c.Revision != latestRevision)
             return ThreadRefusals.EditedSince;
         if (post.Agreed.Count >= ThreadDecider.MaxAgreements)
             return ThreadRefusals.TooManyAgreements;
-        if (ThreadDecider.AnswersFellow(context, [post.Author]) is { } refusal)
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, [post.Author]) is { } refusal)
             return refusal;
-        return new ThreadEvent.Agreed(c.Id, ThreadDecider.Line(book, by));
+        return new ThreadEvent.Agreed(c.Id, ThreadDecider.BylineOf(book, by));
     }
 
     /// <summary>An agreement can be taken back whatever became of the post.</summary>

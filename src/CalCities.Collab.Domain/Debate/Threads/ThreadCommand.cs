@@ -30,10 +30,10 @@ public closed record ThreadCommand : ICommand
         this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or Pick
             or SendToAgenda or AskGroup or RemindGroup or SetReaders or NameCondition;
 
-    bool ICommand.NamesSender => !TakesBack;
+    bool ICommand.ShowsSendersName => !TakesBack;
 
     /// <summary>The group's meetings that are under way, since its sender may be recused in one.</summary>
-    ImmutableArray<StreamId> ICommand.NeedsNext(ImmutableArray<KnownFact> facts) =>
+    ImmutableArray<StreamId> ICommand.NeedsNamedByFacts(ImmutableArray<KnownFact> facts) =>
         [.. facts.Select(known => known.Fact).OfType<GroupFact>().SelectMany(group => group.Sitting).Select(meeting => meeting.Stream)];
 
     /// <summary>It only removes something, which a member can always do.</summary>

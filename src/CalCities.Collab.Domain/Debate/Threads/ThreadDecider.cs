@@ -20,13 +20,13 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     /// <summary>Each mention costs a fact to read and a person to notify.</summary>
     public const int MaxMentions = 10;
 
-    /// <summary>Every revision stays readable on the page.</summary>
+    /// <summary>Every revision stays readable on the page, so their number is limited.</summary>
     public const int MaxEdits = 50;
 
     /// <summary>The largest division has 86 cities, so some 450 officials; a policy committee has about 60.</summary>
     public const int MaxAgreements = 1_000;
 
-    /// <summary>What is pinned stands above everything else on every screen.</summary>
+    /// <summary>Pinned posts are above all others on every screen, so there can be only a few.</summary>
     public const int MaxPins = 5;
 
     /// <summary>A reason is a sentence or two, shown in the hidden post's place.</summary>
@@ -48,7 +48,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         if (decision.Refusal is not null)
             return decision;
 
-        // Recusals and hidden seats matter only to a command that records something. Anyone can take back her last pick.
+        // A write is refused if its sender is recused, or if it would reveal her private membership of a caucus.
+        // Clearing her answer to a poll is always allowed.
         var takesBackAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
         if (!decision.Events.IsEmpty && !takesBackAnswer)
         {
@@ -57,7 +58,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                 return refusal;
         }
 
-        // A press in a browser can arrive after a later press, which it must not undo.
+        // A press in a browser can arrive after a later press, which it must not undo. Only a press says what its page knew.
         var isPress = command.Knew is not null;
         if (isPress && state is not DiscussionThread.Unopened)
             return ChoiceRules.InOrder(BookOf(state), command, by, decision);
@@ -69,7 +70,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public static Fact? GetFact(DiscussionThread state) => state is DiscussionThread.Unopened ? null : BookOf(state).About;
 
     /// <summary>Refuses to answer a member of the actor's own council (docs/domain/open-meetings.md).</summary>
-    internal static Refusal? AnswersFellow(DecisionContext context, ImmutableArray<MemberId> answered)
+    internal static Refusal? ValidateNotAnsweringColleague(DecisionContext context, ImmutableArray<MemberId> answered)
     {
         foreach (var member in answered)
         {
@@ -82,7 +83,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     }
 
     /// <summary>The byline that a person has in this thread's group.</summary>
-    internal static Byline Line(ThreadBook book, Actor.Person by) => Byline.Of(by.Profile, book.About.Group);
+    internal static Byline BylineOf(ThreadBook book, Actor.Person by) => Byline.Of(by.Profile, book.About.Group);
 
     internal static ThreadBook BookOf(DiscussionThread state) => state switch
     {

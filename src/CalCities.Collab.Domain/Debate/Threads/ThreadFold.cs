@@ -36,6 +36,8 @@ internal static class ThreadFold
         var by = ThreadDecider.AuthorOf(recorded);
         if (CountsAsWriting(happened))
             book = book with { Writers = book.Writers.Add(by.Value) };
+
+        // Limiting a thread to its group can be undone only until something other than a new title happens in it.
         if (book.MayWiden && happened is not ThreadEvent.Retitled)
             book = book with { MayWiden = false };
         book = ChoiceRules.After(book, recorded);
@@ -114,21 +116,21 @@ internal static class ThreadFold
 
     private static StanceStatements StatementsAfterEdit(StanceStatements before, Entry post, Stance? editedStance)
     {
-        if (editedStance is not { } stance || stance == post.Marked.Stance)
+        if (editedStance is not { } stance || stance == post.MarkedStance.Stance)
             return before;
-        return before.With(post.Author, post.Marked with { Stance = stance });
+        return before.With(post.Author, post.MarkedStance with { Stance = stance });
     }
 
     private static ThreadBook WithNewPost(ThreadBook book, ThreadEvent.Posted e, MemberId author)
     {
         var attachments = e.Attachments ?? [];
         ImmutableArray<string> hashes = [.. attachments.Select(file => file.Hash)];
-        var post = new Entry(author, IsReply: e.InReplyTo is not null, Lengths: [e.Body.Length], PostState.Standing, Agreed: NoIds)
+        var post = new Entry(author, IsReply: e.InReplyTo is not null, RevisionLengths: [e.Body.Length], PostState.Standing, Agreed: NoIds)
         {
             Mentions = e.Mentions,
             Number = book.Posts.Count + 1,
             IsQuestion = e.Stance == Stance.Question,
-            Marked = new MemberStance(e.Stance, e.By, e.Post),
+            MarkedStance = new MemberStance(e.Stance, e.By, e.Post),
             Attachments = hashes,
             AllAttachments = hashes,
         };
@@ -137,9 +139,9 @@ internal static class ThreadFold
 
     private static Entry Edited(Entry post, ThreadEvent.Edited e) => post with
     {
-        Lengths = post.Lengths.Add(e.Body.Length),
+        RevisionLengths = post.RevisionLengths.Add(e.Body.Length),
         Mentions = e.Mentions,
-        Marked = post.Marked with { Stance = e.Stance ?? post.Marked.Stance },
+        Marked = post.MarkedStance with { Stance = e.Stance ?? post.MarkedStance.Stance },
         Agreed = NoIds,
         AgreedEarlier = post.AgreedEarlier.Union(post.Agreed),
     };

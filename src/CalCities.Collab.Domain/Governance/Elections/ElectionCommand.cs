@@ -13,7 +13,7 @@ public closed record ElectionCommand : ICommand
     bool ICommand.NeedsParents => this is not (Plan or MakeKey or PassTrial or EnterShare);
 
     /// <summary>A step that puts nominees forward asks their accounts whether they are suspended.</summary>
-    ImmutableArray<StreamId> ICommand.NeedsBeside(Fact? own)
+    ImmutableArray<StreamId> ICommand.NeedsNamedByTarget(Fact? own)
     {
         if (own is not ElectionFact election || !((ICommand)this).NeedsParents)
             return [];

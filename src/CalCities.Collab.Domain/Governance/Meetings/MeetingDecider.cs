@@ -5,7 +5,7 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Hands each command to its slice, and each event to the meeting's journal and its fold.</summary>
+/// <summary>Hands each command to its slice, and each event to the fold and to the journal, the list of steps that can be undone.</summary>
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
@@ -21,12 +21,12 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             (var actor, MeetingCommand.DropErasedFile c) => FileRules.DropErased(state, c.File, actor),
             (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, context),
             (var actor, MeetingCommand.ReportElection c) =>
-                Takeover.WithNews(state, CredentialRules.ReportElection(state, c, actor), context),
+                Takeover.AddNewsOfOfficers(state, CredentialRules.ReportElection(state, c, actor), context),
 
             // Every other command of a person, such as a ballot, goes this way.
             (Actor.Person person, _) => DecideForPerson(new MeetingContext(state, person, context), command),
 
-            (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.TakeOver(state, c),
+            (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.ReceivePostponedItem(state, c),
             (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
             (Actor.Policy, MeetingCommand.WithdrawFile c) => FileRules.Withdraw(state, c.Hash, DocketItemRules.ByTheHub),
             (Actor.Policy, MeetingCommand.AddItem c) => DocketItemRules.PlaceItem(state, c, context),
@@ -40,7 +40,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, context),
             (Actor.Policy, MeetingCommand.SendReminder c) => InvitationRules.Remind(state, c, context.Time),
             (Actor.Policy, MeetingCommand.SendStatements) => DisputeRules.SendStatements(state, context),
-            (Actor.Policy, MeetingCommand.HandOverOffices) => Takeover.WithNews(state, Takeover.AtMidnight(state), context),
+            (Actor.Policy, MeetingCommand.HandOverOffices) =>
+                Takeover.AddNewsOfOfficers(state, Takeover.HandOverOfficesAtMidnight(state), context),
             _ => MeetingRefusals.OnlyPeople,
         };
 
@@ -67,26 +68,31 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     {
         if (happened is Scheduled or Cancelled)
             return false;
-        return MeetingParts.ChangedBy(happened).HasAny(Parts.Session | Parts.Whole);
+        return MeetingParts.ChangedBy(happened).HasAny(Parts.Session | Parts.Lifecycle);
     }
 
     /// <summary>The command's own rule decides first. Rules that apply to every command can then refuse it, or add events.</summary>
     private static Decision<MeetingEvent> DecideForPerson(MeetingContext context, MeetingCommand command)
     {
+        var meeting = context.Meeting;
+        var decisionContext = context.Decision;
         var decision = DecideInSlice(context, command);
-        decision = CandidateRules.UnlessRunByCandidate(context, decision);
-        decision = DiscussionRules.WithChangedBill(context.Meeting, decision);
-        decision = SpeakingRules.ClosingComment(context.Meeting, decision, context.Time);
-        decision = Takeover.WithNews(context.Meeting, decision, context.Decision);
-        return DisputeRules.WithSettled(context, decision);
+        decision = CandidateRules.RefuseIfRunByCandidate(context, decision);
+        decision = DiscussionRules.UnlinkDiscussionIfBillChanges(meeting, decision);
+        decision = SpeakingRules.EndSpeechIfPublicCommentEnds(meeting, decision, context.Time);
+        decision = Takeover.AddNewsOfOfficers(meeting, decision, decisionContext);
+        return DisputeRules.CloseSettledDisputes(context, decision);
     }
 
     private static Decision<MeetingEvent> DecideInSlice(MeetingContext context, MeetingCommand command)
     {
-        if (Scene.WasJustTaken(context, command))
+        // A command carries its "scene": the item, motion and vote that its sender's screen showed. It is refused if the
+        // meeting has moved on since, unless that is only because the chair and the clerk both pressed the same button.
+        if (Scene.WasJustDoneByOtherOfficer(context, command))
             return Decision<MeetingEvent>.Accept();
-        if (Scene.Validate(context, command) is { } movedOn)
-            return movedOn;
+        if (Scene.Validate(context, command) is { } outOfDate)
+            return outOfDate;
+
         if (command is MeetingCommand.Schedule schedule)
             return ScheduleRules.Schedule(context, schedule);
         if (context.Meeting is Meeting.Unscheduled)

@@ -16,6 +16,8 @@ internal static class MeetingFold
             meeting = WithPlan(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
         if (parts.HasFlag(Parts.Absences))
             meeting = WithPlan(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
+
+        // A late record is the clerk's account of a meeting that was held without the hub.
         if (parts.HasFlag(Parts.LateRecord))
             meeting = WithPlan(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
 
@@ -28,8 +30,10 @@ internal static class MeetingFold
 
         if (recorded.Event is MeetingEvent.Reported reported)
             meeting = FoldReport(meeting, reported);
-        if (parts.HasFlag(Parts.Whole))
-            meeting = FoldWhole(meeting, recorded);
+        if (parts.HasFlag(Parts.Lifecycle))
+            meeting = FoldLifecycle(meeting, recorded);
+
+        // The minutes keep track of the events to which the clerk may later add a note.
         if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
             meeting = WithPlan(meeting, meeting.ItsPlan with { Minutes = MinutesFold.After(meeting.ItsPlan.Minutes, recorded) });
         return meeting;
@@ -53,6 +57,7 @@ internal static class MeetingFold
         return new Meeting.Sitting(plan, after);
     }
 
+    /// <summary>Folds a report to the meeting, such as that on credentials or on an election held by ballot.</summary>
     private static Meeting FoldReport(Meeting meeting, MeetingEvent.Reported e)
     {
         if (meeting is Meeting.Adjourned ended)
@@ -62,7 +67,9 @@ internal static class MeetingFold
 
         var before = sitting.Session;
         var isElection = e.Subject == CredentialRules.Election;
-        var endsItem = isElection && before.StatesEndings();
+
+        // Meetings that began under an older form of the minutes record no endings of items.
+        var endsItem = isElection && before.RecordsHowItemsEnd();
         var after = WithWinners(before, e) with
         {
             HasReport = true,
@@ -72,7 +79,7 @@ internal static class MeetingFold
         return sitting with { Session = after };
     }
 
-    /// <summary>The winners of a second vote take the place of the first one's.</summary>
+    /// <summary>The winners of a second vote for the same office replace those of the first.</summary>
     private static Session WithWinners(Session session, MeetingEvent.Reported e)
     {
         if (e.Winners is not { } winners)
@@ -83,14 +90,16 @@ internal static class MeetingFold
         return session with { ElectedByBallot = inOtherOffices.AddRange(winners) };
     }
 
-    private static Meeting FoldWhole(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting, recorded.Event) switch
+    private static Meeting FoldLifecycle(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting, recorded.Event) switch
     {
         (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(AgendaFold.Scheduled(e)),
-        (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new(), e),
+        (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new Roll(), e),
         (Meeting.Sitting(var plan, var session), MeetingEvent.RollOpened e) => Opened(plan, session.Roll, e),
         (Meeting.Sitting(var plan, _), MeetingEvent.RollClosed) => new Meeting.Planned(plan),
         (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded) =>
             new Meeting.Adjourned(plan, session),
+
+        // A confirmed late record is replayed as a session: its events follow this one, up to LateRecordEnded.
         ({ ItsSession: { } session }, MeetingEvent.LateRecordConfirmed) =>
             new Meeting.Sitting(meeting.ItsPlan, LateRecordFold.Opened(session)),
         (_, MeetingEvent.Cancelled) => new Meeting.Cancelled(meeting.ItsPlan),
@@ -98,7 +107,7 @@ internal static class MeetingFold
     };
 
     private static Meeting.Sitting Opened(MeetingPlan plan, Roll before, MeetingEvent.RollOpened e) =>
-        new(plan, new(e.Rules, e.Power)
+        new(plan, new Session(e.Rules, e.Power)
         {
             Roll = RollFold.Opened(before, e),
             MinutesForm = e.MinutesForm,

@@ -15,7 +15,7 @@ internal enum Parts
     Minutes = 32,
 
     /// <summary>The meeting as a whole is planned, sits or ends.</summary>
-    Whole = 64,
+    Lifecycle = 64,
     Absences = 128,
     LateRecord = 256,
 
@@ -30,8 +30,8 @@ internal static class MeetingParts
 
     public static Parts ChangedBy(MeetingEvent happened) => happened switch
     {
-        Scheduled or Cancelled or RollOpened or RollClosed => Parts.Whole,
-        Adjourned => Parts.Business | Parts.Speakers | Parts.Whole,
+        Scheduled or Cancelled or RollOpened or RollClosed => Parts.Lifecycle,
+        Adjourned => Parts.Business | Parts.Speakers | Parts.Lifecycle,
         Rearranged => Parts.Agenda | Parts.Absences,
         ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
@@ -64,8 +64,8 @@ internal static class MeetingParts
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
         LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved => Parts.LateRecord,
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
-        LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
-        LateRecordEnded => Parts.Whole,
+        LateRecordConfirmed => Parts.LateRecord | Parts.Lifecycle,
+        LateRecordEnded => Parts.Lifecycle,
         ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or OfficesSettled => Parts.None,
         Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
 

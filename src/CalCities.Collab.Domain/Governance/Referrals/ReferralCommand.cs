@@ -9,7 +9,7 @@ namespace CalCities.Collab.Referrals;
 /// <summary>Everything that can be asked of a bill's referral.</summary>
 public closed record ReferralCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to)
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to)
     {
         var (bill, position) = (new BillId(to.Key).Stream, new PositionId(to.Key).Stream);
         return this switch

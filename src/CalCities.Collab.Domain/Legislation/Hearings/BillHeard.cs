@@ -73,7 +73,7 @@ public sealed record BillHeard(
     internal static BillHeard New(BillId bill, string number) => new(bill, number, null, null, null, null, null, [], null);
 
     /// <summary>A bill that was recorded as canceled though its sources say otherwise is off with the whole hearing.</summary>
-    internal BillHeard AsRecorded(HearingStatus now) =>
+    internal BillHeard WithRecordedCancellation(HearingStatus now) =>
         now == HearingStatus.Cancelled && Standing != now ? this with { ByStaff = now } : this;
 
     internal BillHeard ListedBy(ListSource source, ListedBill told) => (source switch

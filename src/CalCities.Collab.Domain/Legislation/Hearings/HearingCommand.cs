@@ -10,7 +10,7 @@ public closed record HearingCommand : ICommand
 {
     public virtual ImmutableArray<StreamId> Needs => [];
 
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => this switch
     {
         CheckLetters when new HearingId(to.Key) is { IsReal: true } hearing => [new CommitteeId(hearing.Committee).Stream],
         Report { Moment.Ayes: not null } or MarkVote or ReportRoll => [LegislatureId.California.Stream],

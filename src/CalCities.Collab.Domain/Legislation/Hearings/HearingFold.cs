@@ -36,7 +36,8 @@ internal static class HearingFold
     private static BillHeard BillAfterListing(HearingView view, ListSource source, ListedBill listed)
     {
         var before = FindOrCreate(view, listed.Bill, listed.Number);
-        var after = before.ListedBy(source, listed).AsRecorded(listed.Now);
+        var statusFromAllSources = listed.Now;
+        var after = before.ListedBy(source, listed).WithRecordedCancellation(statusFromAllSources);
         if (after.ByStaff == before.ByStaff)
             return after;
 
@@ -105,7 +106,7 @@ internal static class HearingFold
     {
         var outcome = Outcomes.Of(bill.Entries, bill.Record);
 
-        // A RollCalled event notified nobody when it was stored, so it doesn't count as told.
+        // Told is what the bill's followers last heard. RollCalled is only in old logs and sent no notices, so it leaves Told alone.
         var told = recorded.Event is HearingEvent.RollCalled ? bill.Told : ToldOutcome.After(bill, recorded.Version);
         return WithBill(view, bill with { Outcome = outcome, Told = told });
     }

@@ -46,7 +46,8 @@ public sealed record HearingView(
     public bool IsCancelled => ByStaff is { IsCancelled: true };
 
     /// <summary>
-    /// The bill whose roll is being called, or that came up last. Once it is done, one that is still spoken of, as when a call is lifted.
+    /// The bill that the committee is on now. It is the first of these that has no result yet: the bill whose roll is being called,
+    /// the one that came up last, and the one that was reported on last.
     /// </summary>
     public BillHeard? UpNow
     {
@@ -63,9 +64,11 @@ public sealed record HearingView(
     /// <summary>The bills that have not come up, in file order from the last one that did. Those that were passed over come last.</summary>
     public IEnumerable<BillHeard> Waiting()
     {
-        var last = Bills.MaxBy(bill => bill.CameUp) is { CameUp: not null } came ? Bills.IndexOf(came) : 0;
-        return Bills.Skip(last).Concat(Bills.Take(last))
-            .Where(bill => bill is { Standing: HearingStatus.Set, Last: null, IsOfficial: false });
+        var lastToComeUp = Bills.Where(bill => bill.CameUp is not null).MaxBy(bill => bill.CameUp);
+        var placeInFile = lastToComeUp is null ? 0 : Bills.IndexOf(lastToComeUp);
+        var ahead = Bills.Skip(placeInFile);
+        var passedOver = Bills.Take(placeInFile);
+        return ahead.Concat(passedOver).Where(bill => bill is { Standing: HearingStatus.Set, Last: null, IsOfficial: false });
     }
 
     /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles those before it.</summary>

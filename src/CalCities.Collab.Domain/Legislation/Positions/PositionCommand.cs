@@ -8,7 +8,7 @@ namespace CalCities.Collab.Positions;
 /// <summary>Everything that can be asked of the position on a measure.</summary>
 public closed record PositionCommand : ICommand
 {
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => this switch
     {
         EnterDecision c => [new BillId(to.Key).Stream, c.Group.Stream],
         Import { Position.Body: { } body } => [new BillId(to.Key).Stream, body.Stream],

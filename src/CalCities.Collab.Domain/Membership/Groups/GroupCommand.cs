@@ -34,7 +34,7 @@ public closed record GroupCommand : ICommand
     bool ICommand.NeedsParents => this is BeginTerm or MarkNextRoster;
 
     /// <summary>A term asks the accounts on its roster whether they are suspended, and only the group knows which those are.</summary>
-    ImmutableArray<StreamId> ICommand.NeedsBeside(Fact? own) => this is BeginTerm or MarkNextRoster && own is GroupFact group
+    ImmutableArray<StreamId> ICommand.NeedsNamedByTarget(Fact? own) => this is BeginTerm or MarkNextRoster && own is GroupFact group
         ? [.. AccountsOf(group.NextSeats.Keys.Select(member => new MemberId(member)))]
         : [];
 

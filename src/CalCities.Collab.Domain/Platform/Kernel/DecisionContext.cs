@@ -25,7 +25,7 @@ public abstract record Fact
     /// <summary>The streams that its aggregate belongs to, such as a thread's group. See <see cref="ICommand.NeedsParents"/>.</summary>
     public virtual ImmutableArray<StreamId> Parents() => [];
 
-    /// <summary>The group whose hidden seats and recusals bear on an act here. See <see cref="ICommand.NamesSender"/>.</summary>
+    /// <summary>The group whose hidden seats and recusals bear on an act here. See <see cref="ICommand.ShowsSendersName"/>.</summary>
     public virtual StreamId? SendersGroup() => null;
 }
 
@@ -42,23 +42,23 @@ public interface ICommand
     ImmutableArray<StreamId> Needs => [];
 
     /// <summary>The same where it depends on the stream that the command is sent to: a bill's position needs that bill.</summary>
-    ImmutableArray<StreamId> NeedsAt(StreamId to) => Needs;
+    ImmutableArray<StreamId> NeedsFor(StreamId to) => Needs;
 
     /// <summary>Whether deciding also needs the facts of its aggregate's <see cref="Fact.Parents"/>.</summary>
     bool NeedsParents => false;
 
     /// <summary>Whether its readers see who sent it, so that deciding needs the fact of <see cref="Fact.SendersGroup"/>.</summary>
-    bool NamesSender => false;
+    bool ShowsSendersName => false;
 
-    /// <summary>What it needs beside <see cref="NeedsAt"/>, once its aggregate's own fact is known.</summary>
-    ImmutableArray<StreamId> NeedsBeside(Fact? own)
+    /// <summary>What it needs beside <see cref="NeedsFor"/>, once its aggregate's own fact is known.</summary>
+    ImmutableArray<StreamId> NeedsNamedByTarget(Fact? own)
     {
         var parents = NeedsParents ? own?.Parents() ?? [] : [];
-        return NamesSender && own?.SendersGroup() is { } group ? parents.Add(group) : parents;
+        return ShowsSendersName && own?.SendersGroup() is { } group ? parents.Add(group) : parents;
     }
 
     /// <summary>What it also needs once all of those facts are known, because one of them names it.</summary>
-    ImmutableArray<StreamId> NeedsNext(ImmutableArray<KnownFact> facts) => [];
+    ImmutableArray<StreamId> NeedsNamedByFacts(ImmutableArray<KnownFact> facts) => [];
 
     Pace Pace => Pace.Ordinary;
 

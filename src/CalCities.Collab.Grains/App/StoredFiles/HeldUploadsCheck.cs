@@ -11,6 +11,6 @@ internal sealed class HeldUploadsCheck(IHubDatabase database) : ICommandCheck<St
     {
         if (!await new LegalHold(database).IsOn())
             return await delivery.Execute(null);
-        return await delivery.Validate() ?? new Outcome.Refused(LegalHold.NoErasing);
+        return await delivery.DryRun() ?? new Outcome.Refused(LegalHold.NoErasing);
     }
 }

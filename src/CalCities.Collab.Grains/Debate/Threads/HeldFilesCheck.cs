@@ -12,7 +12,7 @@ internal sealed class HeldFilesCheck(IEventStore store, IHubDatabase database, K
         if (!await new LegalHold(database).IsOn())
             return await delivery.Execute(null);
         // The decider's own answer comes first, so that nobody learns of a request that they may not see.
-        if (await delivery.Validate() is { } answer)
+        if (await delivery.DryRun() is { } answer)
             return answer;
         var request = ((ThreadCommand.DecideWithholding)delivery.Command).Request;
         if (await ErasesFiles(delivery.To, request))

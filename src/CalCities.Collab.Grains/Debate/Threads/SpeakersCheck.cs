@@ -11,7 +11,7 @@ internal sealed class SpeakersCheck(IEventStore store, Kinds kinds, IGrainFactor
 
     public async Task<Outcome> Deliver(Delivery<ThreadCommand> delivery)
     {
-        if (await delivery.Validate() is { } refused)
+        if (await delivery.DryRun() is { } refused)
             return refused;
         if (await store.Fold<ThreadView, ThreadEvent>(kinds, delivery.To) is not { Head: { } head } view)
             return new Outcome.Unknown();

@@ -53,7 +53,7 @@ internal sealed class ProofCheck(
     private async Task<Outcome> Check(Delivery<ElectionCommand> delivery, IElectionGrain grain)
     {
         var arrived = clock.GetUtcNow();
-        var against = await delivery.Validate();
+        var against = await delivery.DryRun();
         if (!IsUnchecked(against))
             return against ?? await delivery.Execute(null);
         var outcome = await (delivery.Command switch

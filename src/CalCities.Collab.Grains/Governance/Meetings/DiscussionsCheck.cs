@@ -19,10 +19,10 @@ internal sealed class DiscussionsCheck(IEventStore store, IHubDatabase database,
 
     public async Task<Outcome> Deliver(Delivery<MeetingCommand> delivery)
     {
-        if (await delivery.Validate() is { } refused)
+        if (await delivery.DryRun() is { } refused)
             return refused;
         if (await FactOf(delivery.To) is not { HasEnded: false } meeting)
-            return await delivery.Execute(found: null);
+            return await delivery.Execute(checkResult: null);
 
         // A list that is behind could show one discussion where there are two, so the command is sent again until it has caught up.
         var head = await store.Head();
@@ -33,13 +33,13 @@ internal sealed class DiscussionsCheck(IEventStore store, IHubDatabase database,
                 continue;
             // Waiting for a list that fails would hold up every policy. The chair can still choose the discussion.
             if (reached.IsFailing(index))
-                return await delivery.Execute(found: null);
+                return await delivery.Execute(checkResult: null);
             return new Outcome.Unknown();
         }
 
         var open = await OpenIn(meeting.Group);
         if (open.IsEmpty)
-            return await delivery.Execute(found: null);
+            return await delivery.Execute(checkResult: null);
         return await delivery.Execute(new DiscussionsFact(open, await EarlierItems(meeting)));
     }
 

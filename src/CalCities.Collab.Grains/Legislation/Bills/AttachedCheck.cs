@@ -14,7 +14,7 @@ internal sealed class AttachedCheck(IEventStore store, IHubDatabase database, IG
 
     public async Task<Outcome> Deliver(Delivery<BillCommand> delivery)
     {
-        if (await delivery.Validate() is { } refused)
+        if (await delivery.DryRun() is { } refused)
             return refused;
         var (feed, head) = (grains.GetGrain<IFeedRunner>(IFeedRunner.Key), await store.Head());
         foreach (var index in Indexes)

@@ -138,7 +138,7 @@ internal sealed class CommandDispatcher(
             }
 
             // A full disk may be why the attempt got no answer.
-            disk.Doubt();
+            disk.RecheckSoon();
             if (clock.GetElapsedTime(startedAt) > RetryFor)
                 return new Outcome.Unknown();
 
@@ -179,13 +179,14 @@ internal sealed class CommandDispatcher(
     /// <summary>True if an earlier attempt is in the log. Appends that are under way are waited for.</summary>
     private async Task<bool> IsRecorded(StreamId to, CommandId id)
     {
+        // The fact isn't needed. Asking for it waits for those appends.
         await grains.GetSettledFact(to);
         return await database.Read(connection => StoredCommands.Has(connection, to, id));
     }
 
     private static bool HasValidNeeds(ICommand command, StreamId to)
     {
-        var needs = command.NeedsAt(to);
+        var needs = command.NeedsFor(to);
         return needs.Length <= ICommand.MaxNeeds && needs.All(need => need.IsWellFormed());
     }
 

@@ -2,7 +2,7 @@ namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// Makes one attempt to deliver a command for the <see cref="CommandDispatcher"/>. It reads the facts that the command needs,
-/// asks the vetoes, and hands the command to its grain: through a check, through the serial meeting guard, or directly.
+/// asks the vetoes, and hands the command to its grain: through a check, through the open-meeting guard, or directly.
 /// </summary>
 internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guard, IEnumerable<ICommandCheck> checks)
     : IGuardDispatcher
@@ -11,15 +11,17 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
     public async Task<Outcome> Deliver<TCommand>(Actor actor, StreamId to, CommandId id, TCommand command)
         where TCommand : class, ICommand
     {
-        // Facts are read in up to three rounds, because each can name streams for the next. For a post, those are the
-        // thread, then its group, and then the group's meetings that are under way.
-        var needsTarget = command.NeedsParents || command.NamesSender;
+        // A command's "needs" are the streams whose facts its decider reads. They are read in up to three rounds.
+        // First comes the target's own fact, if it names further streams. A thread's names its group, for example.
+        var needsTarget = command.NeedsParents || command.ShowsSendersName;
         var target = needsTarget ? await grains.GetFact(to) : null;
 
-        var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(target?.Fact));
+        // Second come the streams that the command and its target name.
+        var needs = command.NeedsFor(to).AddRange(command.NeedsNamedByTarget(target?.Fact));
         var facts = await ReadFacts(actor, needs);
 
-        var furtherNeeds = command.NeedsNext(facts);
+        // Third come the streams that those facts name, such as the group's meetings that are under way.
+        var furtherNeeds = command.NeedsNamedByFacts(facts);
         if (!furtherNeeds.IsEmpty)
         {
             var furtherFacts = await ReadFacts(actor, furtherNeeds.Except(needs));
@@ -36,7 +38,8 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
                 continue;
 
             // The decider's own answer comes first, so that a veto tells nothing to someone who may not send the command.
-            var decidersAnswer = await delivery.Validate();
+            // A dry run records nothing, and returns null if the command would be recorded.
+            var decidersAnswer = await delivery.DryRun();
             return decidersAnswer ?? new Outcome.Refused(refusal);
         }
 
@@ -44,7 +47,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         if (check is not null)
             return await check.Deliver(delivery);
 
-        // The guard applies only to members of a public body, such as a city council.
+        // The guard applies only to members of a public body, such as a city council, and only to commands that join a discussion.
         if (actor is Actor.Person { Profile.Body: not null } councilMember)
         {
             target ??= await grains.GetFact(to);
@@ -52,7 +55,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
                 return await DeliverThroughGuard(delivery, councilMember, topic);
         }
 
-        return await delivery.Execute(found: null);
+        return await delivery.Execute(checkResult: null);
     }
 
     Task<KnownFact> IGuardDispatcher.Ask(StreamId stream) => grains.GetFact(stream);
@@ -71,20 +74,21 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
     private Task<KnownFact> ReadFact(Actor actor, StreamId stream) =>
         actor is Actor.Policy ? grains.GetSettledFact(stream) : grains.GetFact(stream);
 
-    /// <summary>Delivers what a council member says once the serial meeting guard has counted it.</summary>
+    /// <summary>Delivers what a council member says once the open-meeting guard has counted it.</summary>
     private async Task<Outcome> DeliverThroughGuard<TCommand>(
         Delivery<TCommand> delivery, Actor.Person person, ConversationTopic topic)
     {
         // The decider's own answer comes first, so that nobody learns of a conversation that they may not see.
-        var decidersAnswer = await delivery.Validate();
+        var decidersAnswer = await delivery.DryRun();
         if (decidersAnswer is not null)
             return decidersAnswer;
 
+        // The guard reserves her a place in her council's conversation, and later confirms or releases it by the outcome.
         var entry = await guard.Enter(this, person, topic, delivery.Id);
         if (entry.Stopped is { } guardsAnswer)
             return guardsAnswer;
 
-        var facts = entry.Fact is { } colleagues ? delivery.Facts.Add(colleagues) : delivery.Facts;
+        var facts = entry.Fact is { } factOfColleagues ? delivery.Facts.Add(factOfColleagues) : delivery.Facts;
         var outcome = await delivery.Grain.Execute(delivery.Id, delivery.Command, person, facts);
         if (entry.ToSettle is { } conversation)
             await guard.Settle(this, person, conversation, delivery.Id, outcome);

@@ -25,8 +25,9 @@ internal sealed record Delivery<TCommand>(
     ICommandedGrain<TCommand> Grain, StreamId To, CommandId Id, TCommand Command, Actor Actor, ImmutableArray<KnownFact> Facts)
 {
     /// <inheritdoc cref="ICommandedGrain{TCommand}.Validate"/>
-    public Task<Outcome?> Validate() => Grain.Validate(Id, Command, Actor, Facts);
+    public Task<Outcome?> DryRun() => Grain.Validate(Id, Command, Actor, Facts);
 
-    /// <param name="found">The decider reads it as the fact of its own stream.</param>
-    public Task<Outcome> Execute(Fact? found) => Grain.Execute(Id, Command, Actor, found is null ? Facts : Facts.Add(new(To, 0, found)));
+    /// <param name="checkResult">What a check found. The decider reads it as the fact of its own stream.</param>
+    public Task<Outcome> Execute(Fact? checkResult) =>
+        Grain.Execute(Id, Command, Actor, checkResult is null ? Facts : Facts.Add(new(To, 0, checkResult)));
 }

@@ -21,7 +21,7 @@ public sealed class ShownDiscussion
     internal WhoIsHere Here { get; init; } = WhoIsHere.OnlyTheReader;
 
     /// <summary>The rows that only this page can draw. All others go out as shared HTML.</summary>
-    internal IEnumerable<SharedPost> OwnRows { get; init; } = [];
+    internal IEnumerable<SharedPost> BlazorRows { get; init; } = [];
 
     /// <summary>The id of the channel that carries the shared rows. Null without a circuit.</summary>
     internal string? RowChannel { get; init; }
@@ -33,7 +33,7 @@ public sealed class ShownDiscussion
     internal Refusal? Recusal { get; init; }
 
     /// <summary>True if taking part would show her hidden seat to everyone with an account.</summary>
-    internal bool MustAskBeforeWriting { get; init; }
+    internal bool MustConfirmRevealingMembership { get; init; }
 
     internal ThreadView View => Model.View;
     internal ThreadHead Head => Model.View.Head!;

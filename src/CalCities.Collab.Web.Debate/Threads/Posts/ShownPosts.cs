@@ -2,11 +2,14 @@ using CalCities.Collab.Live.Html;
 
 namespace CalCities.Collab.Threads.Posts;
 
-/// <summary>Remembers which rows one browser has, and sends it those that differ. A new one sends them all.</summary>
+/// <summary>Remembers which rows one browser has, and sends it those that differ. The first call of Show sends them all.</summary>
 /// <param name="channel">Null where Blazor draws every row: in a prerendered page.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
-    /// <summary>A new post or agreement is the same patch for most of a crowd. A reply changes two rows, so two make the key.</summary>
+    /// <summary>
+    /// Caches patches of one or two rows by their HTML, since most readers get the same patch. A new post or agreement changes one
+    /// row, and a reply changes two.
+    /// </summary>
     private static readonly Memo<(string First, string Last, string? Announcement), HtmlPatch> SmallPatches = new(capacity: 16);
 
     private PostList? postsBefore;
@@ -62,8 +65,8 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         var sent = RowsForChannel(changed, reader);
         channel.Send(PatchOf(posts, sent, reader, announcement));
 
-        var mayHaveOwnRows = sent.Length < changed.Length || DrawnByBlazor.Count > 0;
-        if (mayHaveOwnRows)
+        var mayHaveBlazorRows = sent.Length < changed.Length || DrawnByBlazor.Count > 0;
+        if (mayHaveBlazorRows)
             SetDrawnByBlazor(Array.FindAll(posts.All, reader.IsDrawnByBlazor));
     }
 
@@ -99,7 +102,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
     {
         var htmlByAnchor = rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, reader), StringComparer.Ordinal);
-        return new HtmlPatch(false, htmlByAnchor) { Order = posts.NumberRanges, Announcement = announcement };
+        return new HtmlPatch(IsWhole: false, htmlByAnchor) { Order = posts.NumberRanges, Announcement = announcement };
     }
 
     private static string HtmlOf(SharedPost post, PostReader reader) => post.Html(reader.LookOf(post)).Markup.Value;

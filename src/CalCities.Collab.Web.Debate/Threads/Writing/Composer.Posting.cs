@@ -37,6 +37,7 @@ public sealed partial class Composer
         if (draft is null)
             return Refuse("That didn't go through. Your text is kept: send it again.");
 
+        // TakeDraft has set the key to this draft's own.
         var postedText = await FinishIfPosted(key);
         if (postedText is not null)
             return AnswerRepeat(isSameText: PlainText.Lines(postedText) == PlainText.Lines(draft.Text));
@@ -70,6 +71,8 @@ public sealed partial class Composer
         var editQuestion = QuestionAboutOtherEdit(draft);
         var nameQuestion = await QuestionAboutTypedName(draft);
         var question = $"{editQuestion} {nameQuestion}".Trim();
+
+        // She confirms by pressing again, and the browser then sends back the question that she was shown.
         if (question.Length > 0 && question != answeredQuestion)
             return Refuse(question) with { IsQuestion = true };
 
@@ -104,11 +107,12 @@ public sealed partial class Composer
     /// <summary>An edit sets its post's agreements aside, so one that changes nothing is not sent.</summary>
     private bool IsUnchanged(Draft draft)
     {
-        if (Editing is not { IsStanceOfEarlierText: false, Text: { } text })
+        // If her last edit left the post's stance unconfirmed, the same text may be saved again to confirm it.
+        if (Editing is not { Text: { } text } || Editing.IsStanceOfEarlierText)
             return false;
 
         var isSameText = text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length;
-        var hasNewStance = Mark != Stance.None && draft.Stance == Mark;
+        var hasNewStance = OfferedMark != Stance.None && draft.Stance == OfferedMark;
         return isSameText && !hasNewStance;
     }
 

@@ -47,7 +47,7 @@ public sealed partial class Composer : ScriptComponent
     [Parameter] public PostView? Editing { get; set; }
 
     /// <summary>What a check box offers to mark the post with: a new one as a question, an edited one with a new stance.</summary>
-    [Parameter] public Stance Mark { get; set; } = Stance.Question;
+    [Parameter] public Stance OfferedMark { get; set; } = Stance.Question;
 
     /// <summary>True in a closed discussion. The box then shows only while it holds a text.</summary>
     [Parameter] public bool IsClosed { get; set; }
@@ -82,7 +82,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>Where the post would go. A press carries what this was when it was made.</summary>
     private string Audience => $"{Group} {Readers}";
 
-    private string Part(string name) => $"{name}-{id}";
+    private string ElementId(string name) => $"{name}-{id}";
 
     private async Task CancelEdit()
     {
@@ -94,16 +94,17 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>The box shows nothing of the thread, so it isn't rendered again for others' posts.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
-        var before = (Mark, Editing, Group, Readers, IsClosed);
+        var before = (OfferedMark, Editing, Group, Readers, IsClosed);
         parameters.SetParameterProperties(this);
-        var isUnchanged = before == (Mark, Editing, Group, Readers, IsClosed);
+        var isUnchanged = before == (OfferedMark, Editing, Group, Readers, IsClosed);
         return isUnchanged ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
     }
 
     protected override async Task OnInitializedAsync()
     {
         var saved = await ReadSavedDraft();
-        key = saved?.Command.Value.Split('-')[^1] ?? key;
+        if (saved is not null)
+            key = KeyIn(saved.Command);
 
         var known = await Mentioned(saved);
         var settings = new
@@ -141,10 +142,14 @@ public sealed partial class Composer : ScriptComponent
     private async Task<Draft?> ReadSavedDraft()
     {
         var saved = await Drafts.Draft(Place) ?? DraftToAddressee();
-        if (saved is null || LatestView?.Invoke().Find(saved.Post) is null)
+        if (saved is null)
+            return null;
+
+        var isAlreadyPosted = LatestView?.Invoke().Find(saved.Post) is not null;
+        if (!isAlreadyPosted)
             return saved;
 
-        // The draft was posted just before the page or the host went.
+        // The page closed or the host stopped after the draft was posted, but before it was deleted.
         if (!IsPrerendering)
             await Drafts.PutAway(Place, saved.Command);
         return null;
@@ -175,7 +180,7 @@ public sealed partial class Composer : ScriptComponent
         return [.. inPost, .. names.Select(person => new Mention(person.Key, person.Value))];
     }
 
-    /// <summary>People whose name holds this: first those who may read the thread, then others if there is room.</summary>
+    /// <summary>Finds people whose name contains the text: first those who may read the thread, then others if there is room.</summary>
     [JSInvokable]
     public async Task<NameToMention[]> Suggest(string? text)
     {
@@ -198,11 +203,14 @@ public sealed partial class Composer : ScriptComponent
 
     private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
 
+    /// <summary>A draft's command id is "post-{key}" or "edit-{post}-{key}".</summary>
+    private static string KeyIn(CommandId command) => command.Value.Split('-')[^1];
+
     private Draft? DraftToAddressee()
     {
         if (Addressee is not var (member, name))
             return null;
-        return new Draft(Place, 0, Command, DraftsPost, $"@{name} ", Stance.None, null, null, [member]);
+        return new Draft(Place, Revision: 0, Command, DraftsPost, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
     }
 }
 

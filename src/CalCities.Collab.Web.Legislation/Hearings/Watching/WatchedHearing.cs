@@ -16,10 +16,17 @@ public sealed record BillInFile(BillHeard Heard, int Item, string Subject, strin
 /// <summary>The league's position on a bill, with the bill's versions, which say whether it was amended since.</summary>
 public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint> Prints)
 {
-    /// <summary>Null unless cities may be asked to call for a vote: the position holds on this text, and it is no ballot measure.</summary>
+    /// <summary>
+    /// True if the league asks legislators for an aye, and false if for a no. Null if it asks for neither, as when the position
+    /// doesn't hold on the bill's current text, or the bill has become a ballot measure.
+    /// </summary>
     public bool? AsksForAye()
     {
-        if (PositionDecider.GetFact(View) is not PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league)
+        if (PositionDecider.GetFact(View) is not PositionFact { Words.Position: { } position } league)
+            return null;
+
+        var isBallotMeasure = league.OnBallot is not "";
+        if (isBallotMeasure || league.IsDeclined)
             return null;
         return league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
     }
@@ -62,10 +69,12 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
     public BillInFile? Featured => UpNow ?? Latest ?? FirstOfLeague;
 
-    /// <summary>The first bill with a position. It leads the page until there is a report.</summary>
-    private BillInFile? FirstOfLeague => Bills
-        .Where(bill => bill is { Heard.Standing: HearingStatus.Set, Position.View.InForce: not null })
-        .MaxBy(bill => bill.Position!.AsksForAye() is not null);
+    /// <summary>The first bill on which the league asks for a vote, or else the first with any position.</summary>
+    private BillInFile? FirstOfLeague =>
+        ScheduledWithPosition.FirstOrDefault(bill => bill.Position!.AsksForAye() is not null) ?? ScheduledWithPosition.FirstOrDefault();
+
+    private IEnumerable<BillInFile> ScheduledWithPosition =>
+        Bills.Where(bill => bill is { Heard.Standing: HearingStatus.Set, Position.View.InForce: not null });
 
     /// <summary>For screen readers: what was taken back, and the latest report, unless a later one was taken back.</summary>
     public IEnumerable<string> Announcements()
@@ -85,7 +94,10 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     {
         var isOver = HasEnded(view);
         var lastReportAt = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.Last?.At);
-        var isLive = background.Row is { } row && (row with { Heard = lastReportAt, IsOver = isOver }).IsLive(now);
+
+        // The row from the list of hearings may lag behind the view, so it is brought up to date first.
+        var row = background.Row is null ? null : background.Row with { Heard = lastReportAt, IsOver = isOver };
+        var isLive = row?.IsLive(now) == true;
         var upNow = isLive ? view.UpNow : null;
         var waiting = isLive ? view.Waiting().ToList() : [];
 

@@ -48,7 +48,7 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
         {
             var read = Command.Deserialize(type, Kinds.Json)!;
 
-            // "No, Abstain" is read as an enum's value that has no name. Writing the value again fails for those.
+            // The reader accepts combined enum names, such as "No, Abstain". Writing such a value throws, which rejects it.
             _ = Kinds.Write(read);
             return read;
         }

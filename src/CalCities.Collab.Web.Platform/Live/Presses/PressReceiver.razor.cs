@@ -12,7 +12,10 @@ namespace CalCities.Collab.Live.Presses;
 /// </summary>
 public sealed partial class PressReceiver : ScriptComponent
 {
-    private readonly CancellationTokenSource gone = new();
+    /// <summary>The outcome of a press that the page carried out by itself.</summary>
+    private static readonly Outcome HandledWithoutCommand = new Outcome.Recorded(0, 0);
+
+    private readonly CancellationTokenSource disposed = new();
     private readonly PressSequence sequence;
     private ElementReference root;
     private bool hasScriptFailed;
@@ -30,7 +33,7 @@ public sealed partial class PressReceiver : ScriptComponent
     /// <summary>Carries out a press that is no command, such as opening a form. False for any other press.</summary>
     [Parameter] public Func<Press, Task<bool>>? HandleOnPage { get; set; }
 
-    /// <summary>True where a refusal's place may be scrolled out of sight. The browser then shows it above the page too.</summary>
+    /// <summary>True if the page may show a refusal out of sight. The browser then repeats it above the page.</summary>
     [Parameter] public bool RepeatsRefusals { get; set; }
 
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = null!;
@@ -38,7 +41,7 @@ public sealed partial class PressReceiver : ScriptComponent
     [Inject] private IServiceProvider Services { get; set; } = null!;
 
     /// <summary>
-    /// Answers the first presses of a batch (press-delivery.js), each with a sentence for the browser to show, or with "".
+    /// Decides as many presses of a batch as it can, in order (press-delivery.js). For each it returns a sentence to show, or "".
     /// The browser sends the rest again.
     /// </summary>
     [JSInvokable]
@@ -50,7 +53,7 @@ public sealed partial class PressReceiver : ScriptComponent
 
     public override async ValueTask DisposeAsync()
     {
-        await gone.CancelAsync();
+        await disposed.CancelAsync();
         await base.DisposeAsync();
     }
 
@@ -76,26 +79,26 @@ public sealed partial class PressReceiver : ScriptComponent
 
         var isHandled = HandleOnPage is not null && await HandleOnPage(press);
         if (isHandled)
-            return new Outcome.Recorded(0, 0);
+            return HandledWithoutCommand;
 
         var user = (await Authentication).User;
-        var outcome = await PressSender.Send(Services, user.Caller(), press, press.ReadCommand(), gone.Token);
+        var outcome = await PressSender.Send(Services, user.Caller(), press, press.ReadCommand(), disposed.Token);
         if (outcome is Outcome.Recorded recorded)
-            await Watch.ShowOwnCommand(Stream, recorded, gone.Token);
+            await Watch.ShowOwnCommand(Stream, recorded, disposed.Token);
         return outcome;
     }
 
     private void Show(Press press, Refusal? refusal)
     {
         // The page may show another stream by now.
-        if (gone.IsCancellationRequested)
+        if (disposed.IsCancellationRequested)
             return;
 
         if (refusal != PressRefusals.OutOfDate && press.ReadCommand() is { } command)
             OnAnswered(new AnsweredPress(press, command, refusal));
     }
 
-    /// <summary>No page has a place for a press that can't be read, so the browser always shows that refusal.</summary>
+    /// <summary>An out-of-date press belongs to no part of the page, so the browser always shows that refusal.</summary>
     private string SentenceForBrowser(Refusal? refusal)
     {
         if (refusal is null)

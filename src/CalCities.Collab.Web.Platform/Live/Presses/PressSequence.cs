@@ -2,7 +2,8 @@ namespace CalCities.Collab.Live.Presses;
 
 /// <summary>
 /// Takes one page's presses in their order, and decides each once. A batch whose answer was lost comes again, perhaps while the first
-/// try is still running. The log knows a repeat of a recorded command, but not of a refused one, which could succeed out of its turn.
+/// try is still running. The log ignores only repeats of recorded commands. So this class remembers refusals too, or a press that
+/// was refused and sent again could succeed after later ones.
 /// </summary>
 /// <param name="send">Sends a press's command, or returns a refusal where it can't be sent.</param>
 /// <param name="show">Tells the page of a press's refusal, or of null if it was recorded.</param>
@@ -11,17 +12,18 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     /// <summary>Enough for two roll calls of all cities. Only presses that still wait in the browser can come again.</summary>
     public const int MaxRemembered = 1_000;
 
-    private const int MaxOvertaken = 4 * PressKnowledge.MaxEarlier;
+    /// <summary>Enough for the last few presses, each of which replaces up to <see cref="PressKnowledge.MaxEarlier"/>.</summary>
+    private const int MaxSuperseded = 64;
 
     /// <summary>The decisions by the press's id, oldest first. Some may still be running.</summary>
     private readonly OrderedDictionary<string, Task<Outcome>> decisions = new(StringComparer.Ordinal);
 
-    /// <summary>The ids of the presses that a later press has named as earlier.</summary>
-    private string[] overtaken = [];
+    /// <summary>The ids of presses that a later press on the same choice has replaced, as when she changes her vote.</summary>
+    private string[] supersededIds = [];
 
     /// <summary>
-    /// Returns the refusal of each press that was decided, or null for one that was recorded. It stops at the first press without a
-    /// decision, so that none passes it. The browser sends the rest again.
+    /// Returns the refusal of each press that was decided, or null if it was recorded or superseded. It stops at the first press
+    /// without a decision, so that none passes it. The browser sends the rest again.
     /// </summary>
     public async Task<IReadOnlyList<Refusal?>> Receive(IEnumerable<Press> presses)
     {
@@ -73,10 +75,12 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
 
     private async Task<Outcome> Decide(Press press)
     {
-        overtaken = [.. overtaken.Concat(press.Knew.Earlier).TakeLast(MaxOvertaken)];
+        var replacedByThis = press.Earlier ?? [];
+        supersededIds = [.. supersededIds.Concat(replacedByThis).TakeLast(MaxSuperseded)];
+
         var hasNothingToUndo = await WasRefused(press.Undoes);
         var outcome = hasNothingToUndo ? new Outcome.Refused(PressRefusals.NothingToUndo) : await send(press);
-        if (IsFinal(outcome) && !IsOvertaken(press))
+        if (IsFinal(outcome) && !IsSuperseded(press))
             show(press, RefusalToShow(press, outcome));
         return outcome;
     }
@@ -88,8 +92,8 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
         return await decision is Outcome.Refused;
     }
 
-    /// <summary>The page goes on showing what came of the later press.</summary>
-    private bool IsOvertaken(Press press) => overtaken.Contains(press.Id, StringComparer.Ordinal);
+    /// <summary>True if a later press has replaced this one. Its outcome is then not shown, since the page shows the later one's.</summary>
+    private bool IsSuperseded(Press press) => supersededIds.Contains(press.Id, StringComparer.Ordinal);
 
-    private Refusal? RefusalToShow(Press press, Outcome outcome) => IsOvertaken(press) ? null : (outcome as Outcome.Refused)?.Refusal;
+    private Refusal? RefusalToShow(Press press, Outcome outcome) => IsSuperseded(press) ? null : (outcome as Outcome.Refused)?.Refusal;
 }

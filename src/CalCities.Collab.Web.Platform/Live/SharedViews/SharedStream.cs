@@ -70,6 +70,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         return Task.CompletedTask;
     }
 
+    /// <summary>The stream's grain was deactivated and has forgotten its followers, so this subscribes again.</summary>
     Task IFollower<TEvent>.Left(StreamId source)
     {
         Renew();
@@ -201,9 +202,11 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
                 Presence.StopWriting(author);
             return new StreamSnapshot<TView, TEvent>(view, recorded.Version, recorded.Time);
         }
-        catch (Exception failure) // An event is never skipped: the pages end before it, and say so.
+        catch (Exception failure) // An event is never skipped. Pages stay at the last good version, and show an error.
         {
             Logger.LogError(failure, "{Stream} can't be shown from version {Version}.", stream, recorded.Version);
+
+            // This publishes the earlier events of the same batch.
             Now = before;
             SetState(LiveState.Broken);
             Wake();

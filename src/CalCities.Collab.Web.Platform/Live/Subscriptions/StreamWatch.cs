@@ -20,7 +20,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     /// <summary>The privacy settings of the group that can hide this stream from the reader. Most readers never need them.</summary>
     private SharedPrivacy? privacy;
 
-    /// <summary>The page's last rendering is kept apart from the properties, because a CatchUp moves those ahead of it.</summary>
+    /// <summary>What the page last rendered. The properties can be newer, since CatchUp updates them without a render.</summary>
     private PageValues rendered;
 
     private bool showsPresence;
@@ -129,7 +129,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
     }
 
-    /// <summary>A page doesn't render for a hidden event: the renderings would count a hidden roll call's ballots.</summary>
+    /// <summary>False for a hidden event. Otherwise a reader could count a hidden roll call's ballots by her page's updates.</summary>
     private protected override bool HasVisibleChange()
     {
         lock (Gate)
@@ -199,7 +199,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         View = seen.View;
         Version = seen.Version;
 
-        // The group may have been followed only just now, and its privacy settings may still be loading.
+        // IsHiddenByGroup may just have begun to load the group's privacy settings, which changes the state.
         if (isHidden)
             state = CurrentState();
         Presence = View is null ? [] : shared.Presence.Current;

@@ -86,7 +86,7 @@ public sealed class ThreadPropertyTests
             {
                 var entry = book[post.Id]!;
                 Assert.Equal((entry.Author, entry.State, entry.IsReply), (post.Author, post.State, post.InReplyTo is not null));
-                Assert.Equal(entry.Lengths, post.Revisions.Select(r => r.Body.Length));
+                Assert.Equal(entry.RevisionLengths, post.Revisions.Select(r => r.Body.Length));
                 Assert.Equal(entry.Agreed.Order(), post.Agreements.Select(a => a.Member.Value).Order());
                 Assert.DoesNotContain(post.Agreements, a => a.Member == post.Author);
                 Assert.Equal(post.State == PostState.Standing, post.Removal is null);

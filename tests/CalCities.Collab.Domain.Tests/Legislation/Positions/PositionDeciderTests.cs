@@ -500,7 +500,7 @@ public sealed partial class PositionDeciderTests
 
     [Fact]
     public void Its_command_asks_for_the_bill_of_its_stream() =>
-        Assert.Equal([Ab831.Stream], ((ICommand)new PositionCommand.SetTier(null)).NeedsAt(PositionId.Of(Ab831).Stream));
+        Assert.Equal([Ab831.Stream], ((ICommand)new PositionCommand.SetTier(null)).NeedsFor(PositionId.Of(Ab831).Stream));
 
     /// <summary>The Board opposes it, on this print.</summary>
     private static FakePosition Decided(BillPrint on) =>

@@ -185,7 +185,7 @@ internal sealed class DepartureLeague
 
     private DecisionContext ContextOf(StreamId to, ICommand command, Actor by)
     {
-        var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(Hub.FactOf(to)));
+        var needs = command.NeedsFor(to).AddRange(command.NeedsNamedByTarget(Hub.FactOf(to)));
         return new(by, Hub.Now, [.. needs.Select(stream => new KnownFact(stream, 1, Hub.FactOf(stream)))]) { To = to };
     }
 

@@ -110,8 +110,8 @@ public sealed class SimulatedHub(Func<StreamId, Fact?> outside)
         if ((streams.GetValueOrDefault(to) ?? New(command)) is not { } aggregate)
             return null;
         streams[to] = aggregate;
-        var needs = command.NeedsAt(to).AddRange(command.NeedsBeside(aggregate.Fact));
-        needs = needs.AddRange(command.NeedsNext([.. needs.Select(stream => new KnownFact(stream, 1, FactOf(stream)))]));
+        var needs = command.NeedsFor(to).AddRange(command.NeedsNamedByTarget(aggregate.Fact));
+        needs = needs.AddRange(command.NeedsNamedByFacts([.. needs.Select(stream => new KnownFact(stream, 1, FactOf(stream)))]));
         var facts = needs.Select(stream => new KnownFact(stream, 1, FactOf(stream))).Concat(found is null ? [] : [new(to, 0, found)]);
         var context = new DecisionContext(by, Now, [.. facts]) { To = to };
         var (events, refusal) = aggregate.Decide(command, context);

@@ -48,11 +48,11 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
     /// <summary>Decides with the facts that the command needs, and what the dispatcher itself tells (the actor's colleagues), as the dispatcher does.</summary>
     public Decided When(TCommand command, Actor actor)
     {
-        var needs = command is ICommand asking ? asking.NeedsAt(Stream) : [];
-        if (command is ICommand asked && (asked.NeedsParents || asked.NamesSender))
-            needs = needs.AddRange(asked.NeedsBeside(TDecider.GetFact(State)));
+        var needs = command is ICommand asking ? asking.NeedsFor(Stream) : [];
+        if (command is ICommand asked && (asked.NeedsParents || asked.ShowsSendersName))
+            needs = needs.AddRange(asked.NeedsNamedByTarget(TDecider.GetFact(State)));
         if (command is ICommand first)
-            needs = needs.AddRange(first.NeedsNext([.. Facts.Where(known => needs.Contains(known.Stream))]));
+            needs = needs.AddRange(first.NeedsNamedByFacts([.. Facts.Where(known => needs.Contains(known.Stream))]));
         var facts = Facts.Where(known => needs.Contains(known.Stream) || known.Fact is CouncilColleagues || known.Stream == Stream);
         return new(this, TDecider.Decide(State, command, new DecisionContext(actor, Now ?? By.Start.AddSeconds(Log.Length), [.. facts]) { To = Stream }), actor);
     }

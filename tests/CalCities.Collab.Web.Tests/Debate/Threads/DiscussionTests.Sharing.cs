@@ -57,7 +57,7 @@ public sealed partial class DiscussionTests
         Assert.Same(people, PeopleHere.Of(passing, Services.GetRequiredService<ThreadQueries>()));
         Assert.Equal("Council Member, Arcata; Mayor, Davis", people.Names);
         Assert.Equal((2, 3), (people.CountWith(chair), people.CountWith(new("follower"))));
-        Assert.Equal(("Council Member, Arcata is writing …", ""), (people.WritingBeside(chair), people.WritingBeside(member)));
+        Assert.Equal(("Council Member, Arcata is writing …", ""), (people.WhoElseIsWriting(chair), people.WhoElseIsWriting(member)));
     }
 
     [Fact]
@@ -68,6 +68,6 @@ public sealed partial class DiscussionTests
         var people = PeopleHere.Of([new(chair, PresenceSignal.Here), .. others], Services.GetRequiredService<ThreadQueries>());
         await people.Named;
 
-        Assert.Equal(("Mayor, Davis; and more", "20 people are writing …"), (people.Names, people.WritingBeside(chair)));
+        Assert.Equal(("Mayor, Davis; and more", "20 people are writing …"), (people.Names, people.WhoElseIsWriting(chair)));
     }
 }

@@ -133,7 +133,7 @@ public sealed class InboxPageTests(GrainHost shared) : PagesOnAHub(shared), ICla
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
         await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(4));
-        Services.GetRequiredService<InboxReader>().Tell(arcata);
+        Services.GetRequiredService<InboxReader>().NotifyMarksChanged(arcata);
         await Queues(page, Titles, $"New: {Mentioned}", TwoPosts, $"New: {Joined}");
         await Shows(bell, ".bell .count", "2");
         await page.InvokeAsync(() => page.Find("button[aria-label^='Dismiss: Mayor, Davis']").Click());

@@ -23,7 +23,7 @@ internal static class AskingRules
             return AskingRefusals.BadAnswerDate;
         if (Open(book, c.Question, context)?.Due == c.Due)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.GroupAsked(c.Question, ThreadDecider.Line(book, by), c.Due, Waiting(book, c.Question, by, context));
+        return new ThreadEvent.GroupAsked(c.Question, ThreadDecider.BylineOf(book, by), c.Due, Waiting(book, c.Question, by, context));
     }
 
     public static Decision<ThreadEvent> Remind(ThreadBook book, ThreadCommand.RemindGroup c, Actor.Person by, DecisionContext context)
@@ -36,7 +36,7 @@ internal static class AskingRules
             return AskingRefusals.RemindedToday;
         if (Waiting(book, c.Question, by, context) is not { IsEmpty: false } waiting)
             return AskingRefusals.AllAnswered;
-        return new ThreadEvent.GroupReminded(c.Question, ThreadDecider.Line(book, by), waiting);
+        return new ThreadEvent.GroupReminded(c.Question, ThreadDecider.BylineOf(book, by), waiting);
     }
 
     public static Decision<ThreadEvent> Stop(ThreadBook book, ThreadCommand.StopAsking c, Actor.Person by)
@@ -45,7 +45,7 @@ internal static class AskingRules
             return forbidden;
         if (book.Requests.All(request => request.Question != c.Question))
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.AskingStopped(c.Question, ThreadDecider.Line(book, by));
+        return new ThreadEvent.AskingStopped(c.Question, ThreadDecider.BylineOf(book, by));
     }
 
     private static AnswerRequest? Open(ThreadBook book, GroupQuestion question, DecisionContext context) =>

@@ -36,7 +36,7 @@ internal static class ConditionRules
         if (!PlainText.Fits(text, Poll.MaxLength))
             return ConditionRefusals.BadCondition;
 
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         if (StrawPoll.ConditionsIn(book.Polls) is not { Poll: var poll } named)
             return new ThreadEvent.ConditionNamed(book.Polls.Length + 1, 0, line, text);
         if (poll.Choices.IndexOf(text, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var same)
@@ -71,5 +71,6 @@ internal static class ConditionRules
         StrawPoll.ConditionsIn(book.Polls) is { } poll && poll.OpenChoices.Contains(choice) ? poll : null;
 
     private static ThreadEvent.ConditionRemoved Removed(ThreadBook book, StrawPoll poll, int choice, int? into, Actor.Person by) =>
-        new(poll.Poll.Number, choice, into, ThreadDecider.Line(book, by), [.. poll.WhoPicked(choice).Union([poll.Authors[choice].Member])]);
+        new(poll.Poll.Number, choice, into, ThreadDecider.BylineOf(book, by),
+            [.. poll.WhoPicked(choice).Union([poll.Authors[choice].Member])]);
 }

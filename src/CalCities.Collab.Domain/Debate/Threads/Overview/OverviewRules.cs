@@ -15,7 +15,7 @@ internal static class OverviewRules
         if (Citations.Resolve(book, text, [], out var cites) is { } badCitation)
             return badCitation;
         var covers = Math.Clamp(c.Covers, 0, book.Posts.Count);
-        return new ThreadEvent.Summarized(ThreadDecider.Line(book, by), PlainText.IsBlank(text) ? "" : text, cites, covers);
+        return new ThreadEvent.Summarized(ThreadDecider.BylineOf(book, by), PlainText.IsBlank(text) ? "" : text, cites, covers);
     }
 
     public static Decision<ThreadEvent> MarkAnswer(ThreadBook book, ThreadCommand.MarkAnswer c, Actor.Person by)
@@ -37,7 +37,7 @@ internal static class OverviewRules
         var hasOtherAnswer = question.Answer is { } marked && Unreadable(book[marked]) is null;
         if (c is { Knew: not null, Answer: not null } && hasOtherAnswer)
             return ThreadRefusals.AnsweredMeanwhile;
-        return new ThreadEvent.AnswerMarked(c.Question, c.Answer, ThreadDecider.Line(book, by));
+        return new ThreadEvent.AnswerMarked(c.Question, c.Answer, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> UnmarkAnswer(ThreadBook book, ThreadCommand.UnmarkAnswer c, Actor.Person by)
@@ -53,7 +53,7 @@ internal static class OverviewRules
         if (allowed.Count == 0)
             return ThreadRefusals.NotYourQuestion;
 
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         var questions = allowed.Select(question => question.Key).Order(StringComparer.Ordinal);
         return Decision<ThreadEvent>.Accept([.. questions.Select(id => new ThreadEvent.AnswerMarked(new PostId(id), null, line))]);
     }

@@ -22,7 +22,7 @@ internal static class ProposalRules
             return ProposalRefusals.AlreadyProposed;
         if (book.Proposals.Length >= Proposal.MaxInThread)
             return ProposalRefusals.TooManyProposals;
-        return new ThreadEvent.Proposed(book.Proposals.Length + 1, ThreadDecider.Line(book, by), c.From, words);
+        return new ThreadEvent.Proposed(book.Proposals.Length + 1, ThreadDecider.BylineOf(book, by), c.From, words);
     }
 
     public static Decision<ThreadEvent> Reword(ThreadBook book, ThreadCommand.Reword c, Actor.Person by, DecisionContext context)
@@ -37,7 +37,7 @@ internal static class ProposalRules
             return outOfOrder;
         if (words == proposal.Words)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.Reworded(c.Proposal, ThreadDecider.Line(book, by), words);
+        return new ThreadEvent.Reworded(c.Proposal, ThreadDecider.BylineOf(book, by), words);
     }
 
     public static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.WithdrawProposal c, Actor.Person by)
@@ -50,7 +50,7 @@ internal static class ProposalRules
             return Decision<ThreadEvent>.Accept();
         if (book.Submissions.Any(sent => sent.Proposal == c.Proposal))
             return ProposalRefusals.IsOnAgenda;
-        return new ThreadEvent.ProposalWithdrawn(c.Proposal, ThreadDecider.Line(book, by));
+        return new ThreadEvent.ProposalWithdrawn(c.Proposal, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> Restore(ThreadBook book, ThreadCommand.RestoreProposal c, Actor.Person by)
@@ -65,7 +65,7 @@ internal static class ProposalRules
             return ProposalRefusals.WithdrawnByOther;
         if (proposal.Words.Position is not null && proposal.Number <= book.ProposalsBeforeBill)
             return RepairRefusals.MotionOfAnotherBill;
-        return new ThreadEvent.ProposalRestored(c.Proposal, ThreadDecider.Line(book, by));
+        return new ThreadEvent.ProposalRestored(c.Proposal, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> Sound(ThreadBook book, ThreadCommand.Sound c, Actor.Person by, DecisionContext context)
@@ -74,7 +74,7 @@ internal static class ProposalRules
             return forbidden;
         if (Shown(book, c.Proposal) is not { } proposal)
             return ProposalRefusals.ProposalGone;
-        var (before, line) = (proposal.Soundings.GetValueOrDefault(by.Member.Value), ThreadDecider.Line(book, by));
+        var (before, line) = (proposal.Soundings.GetValueOrDefault(by.Member.Value), ThreadDecider.BylineOf(book, by));
         if (c.Answer is not { } answer)
             return before is null ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Sounded(c.Proposal, before.Version, line, null);
         if (GroupOf(book, context) is { SoundingsAreOff: true })
@@ -85,7 +85,7 @@ internal static class ProposalRules
             return ProposalRefusals.WordingChanged;
         if (before?.Version == c.Version && before.Answer == answer)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.AnswersFellow(context, [proposal.Proposer]) is { } held)
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, [proposal.Proposer]) is { } held)
             return held;
         return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer) { IsByEmail = c.IsByEmail };
     }
@@ -130,7 +130,7 @@ internal static class ProposalRules
     public static GroupFact? GroupOf(ThreadBook book, DecisionContext context) => context.GetFact<GroupFact>(book.About.Group.Stream);
 
     private static Refusal? ValidateSource(Entry? post, DecisionContext context) =>
-        OverviewRules.Unreadable(post) ?? ThreadDecider.AnswersFellow(context, [post!.Author]);
+        OverviewRules.Unreadable(post) ?? ThreadDecider.ValidateNotAnsweringColleague(context, [post!.Author]);
 
     private static bool IsShown(ThreadBook book, Proposal proposal) =>
         proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden)

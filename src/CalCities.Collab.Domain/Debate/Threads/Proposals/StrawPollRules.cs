@@ -21,7 +21,7 @@ internal static class StrawPollRules
         if (FirstPastDate(poll, earlier, context.Time) is { } past)
             return ProposalRefusals.PastDate(past);
 
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         var opened = new ThreadEvent.PollOpened(poll.Number, line, poll.Words, poll.Kind, poll.Choices) { Replaces = c.Replaces };
         if (earlier is null)
             return opened;
@@ -49,9 +49,9 @@ internal static class StrawPollRules
         ImmutableArray<MemberId> answered = poll.Kind == PollKind.Conditions
             ? [.. picks.Except(asked.PicksOf(by.Member)).Select(pick => asked.Authors[pick].Member)]
             : [asked.Asker];
-        if (ThreadDecider.AnswersFellow(context, answered) is { } held)
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, answered) is { } held)
             return held;
-        return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.Line(book, by), picks) { IsByEmail = c.IsByEmail };
+        return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.BylineOf(book, by), picks) { IsByEmail = c.IsByEmail };
     }
 
     /// <summary>A pick changes the answer that is recorded by now, so presses that waited in a browser don't undo each other.</summary>
@@ -72,14 +72,14 @@ internal static class StrawPollRules
             return refusal;
         if (Find(book, c.Poll)!.Poll.IsOpen == c.IsOpen)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.PollSet(c.Poll, ThreadDecider.Line(book, by), c.IsOpen);
+        return new ThreadEvent.PollSet(c.Poll, ThreadDecider.BylineOf(book, by), c.IsOpen);
     }
 
     public static Decision<ThreadEvent> Remove(ThreadBook book, ThreadCommand.RemovePoll c, Actor.Person by)
     {
         if (ValidateChanging(book, c.Poll, by) is { } refusal)
             return refusal;
-        return new ThreadEvent.PollRemoved(c.Poll, ThreadDecider.Line(book, by));
+        return new ThreadEvent.PollRemoved(c.Poll, ThreadDecider.BylineOf(book, by));
     }
 
     private static Refusal? ValidateChanging(ThreadBook book, int number, Actor.Person by) => Find(book, number) is { } poll

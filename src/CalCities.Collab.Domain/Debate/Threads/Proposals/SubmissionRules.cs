@@ -22,7 +22,7 @@ internal static class SubmissionRules
         if ((ProposalRules.OutOfOrder(book, proposal.Words, context) ?? brief.Refusal) is { } refusal)
             return refusal;
         var sent = new ThreadEvent.SentToAgenda(
-            c.Proposal, c.Version, ThreadDecider.Line(book, by), book.About.Group, book.About.Bill, title, proposal.Words);
+            c.Proposal, c.Version, ThreadDecider.BylineOf(book, by), book.About.Group, book.About.Bill, title, proposal.Words);
         return Decision<ThreadEvent>.Accept([sent, .. brief.Events]);
     }
 
@@ -32,7 +32,7 @@ internal static class SubmissionRules
             return forbidden;
         if (Find(book, c.Proposal) is not { } sent)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.TakenOffAgenda(c.Proposal, ThreadDecider.Line(book, by), book.About.Group, book.About.Bill, sent.Title);
+        return new ThreadEvent.TakenOffAgenda(c.Proposal, ThreadDecider.BylineOf(book, by), book.About.Group, book.About.Bill, sent.Title);
     }
 
     public static Decision<ThreadEvent> ApproveBrief(ThreadBook book, ThreadCommand.ApproveBrief c, Actor.Person by)
@@ -71,7 +71,7 @@ internal static class SubmissionRules
             return badCitation;
         if (shown?.Text == text && shown.IsPublished == isPublished)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.BriefApproved(proposal, ThreadDecider.Line(book, by), text, cites) { IsPublished = isPublished };
+        return new ThreadEvent.BriefApproved(proposal, ThreadDecider.BylineOf(book, by), text, cites) { IsPublished = isPublished };
     }
 
     private static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>

@@ -22,10 +22,12 @@ internal static class SuggestionRules
             return ProposalRefusals.ReasonTooLong;
         if (proposal.Suggestions.Length >= Proposal.MaxSuggestions)
             return ProposalRefusals.TooManySuggestions;
-        if ((ProposalRules.OutOfOrder(book, words, context) ?? ThreadDecider.AnswersFellow(context, [proposal.Proposer])) is { } refusal)
+        if (ProposalRules.OutOfOrder(book, words, context) is { } outOfOrder)
+            return outOfOrder;
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, [proposal.Proposer]) is { } refusal)
             return refusal;
         var number = proposal.Suggestions.Length + 1;
-        return new ThreadEvent.ChangeSuggested(c.Proposal, number, c.Version, ThreadDecider.Line(book, by), words, reason);
+        return new ThreadEvent.ChangeSuggested(c.Proposal, number, c.Version, ThreadDecider.BylineOf(book, by), words, reason);
     }
 
     /// <summary>A suggestion that was declined can still be accepted.</summary>
@@ -41,9 +43,9 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (proposal.With(suggestion) is not { } words)
             return ProposalRefusals.SuggestionOutdated;
-        if (ThreadDecider.AnswersFellow(context, [suggestion.Author]) is { } held)
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, [suggestion.Author]) is { } held)
             return held;
-        return new ThreadEvent.ChangeAccepted(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by), words);
+        return new ThreadEvent.ChangeAccepted(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by), words);
     }
 
     public static Decision<ThreadEvent> Decline(ThreadBook book, ThreadCommand.DeclineChange c, Actor.Person by, DecisionContext context)
@@ -58,9 +60,9 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (suggestion.State == SuggestionState.Declined)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.AnswersFellow(context, [suggestion.Author]) is { } held)
+        if (ThreadDecider.ValidateNotAnsweringColleague(context, [suggestion.Author]) is { } held)
             return held;
-        return new ThreadEvent.ChangeDeclined(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by));
+        return new ThreadEvent.ChangeDeclined(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by));
     }
 
     public static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.WithdrawChange c, Actor.Person by)
@@ -71,7 +73,7 @@ internal static class SuggestionRules
             return forbidden;
         if (suggestion.State == SuggestionState.Accepted)
             return ProposalRefusals.AlreadyAccepted;
-        return new ThreadEvent.ChangeWithdrawn(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by));
+        return new ThreadEvent.ChangeWithdrawn(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by));
     }
 
     private static Suggestion? Find(Proposal proposal, int number) =>

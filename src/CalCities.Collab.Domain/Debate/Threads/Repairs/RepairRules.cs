@@ -32,7 +32,7 @@ internal static class RepairRules
         var (speakers, hasMajority) = context.GetFact<SpeakersFact>(context.To) ?? new([], HasMajority: false);
         if (hasMajority && !c.IsWarned)
             return RepairRefusals.MajorityHasSpoken;
-        return new ThreadEvent.BillSet(ThreadDecider.Line(book, by), book.About.Bill, c.Bill, bill?.Number, speakers, hasMajority);
+        return new ThreadEvent.BillSet(ThreadDecider.BylineOf(book, by), book.About.Bill, c.Bill, bill?.Number, speakers, hasMajority);
     }
 
     /// <summary>It is the same matter under another number, so its motions stand.</summary>
@@ -64,7 +64,7 @@ internal static class RepairRules
             return RepairRefusals.HasMotionOnAgenda;
         if (HasPositionMotion(book) && group.Power is not (GroupPower.Recommends or GroupPower.Decides))
             return RepairRefusals.HasPositionMotion;
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         var stopped = book.Requests.Select(request => new ThreadEvent.AskingStopped(request.Question, line));
         return Decision<ThreadEvent>.Accept([.. stopped, new ThreadEvent.Moved(line, book.About.Group, c.Group, group.Name)]);
     }
@@ -78,7 +78,7 @@ internal static class RepairRules
         var original = c.Of.Stream == context.To ? null : context.GetFact<ThreadFact>(c.Of.Stream);
         if (original is not { IsDuplicate: false, IsRemoved: false } || !original.MayBeReadBy(by.Profile))
             return RepairRefusals.NoOriginal;
-        return AfterClosing(state, new ThreadEvent.DuplicateMarked(ThreadDecider.Line(book, by), c.Of));
+        return AfterClosing(state, new ThreadEvent.DuplicateMarked(ThreadDecider.BylineOf(book, by), c.Of));
     }
 
     public static Decision<ThreadEvent> Remove(DiscussionThread state, Actor.Person by)
@@ -91,7 +91,7 @@ internal static class RepairRules
         if (book.Posts.Values.Any(post => post.State != PostState.Withdrawn) || book.Proposals.Any(motion => motion.WithdrawnBy is null)
             || book.Polls.Any(poll => poll.OpenChoices.Any()))
             return RepairRefusals.NotEmpty;
-        return AfterClosing(state, new ThreadEvent.Removed(ThreadDecider.Line(book, by)));
+        return AfterClosing(state, new ThreadEvent.Removed(ThreadDecider.BylineOf(book, by)));
     }
 
     /// <summary>A starter undoes her own repair, but never a chair's closing.</summary>
@@ -100,7 +100,7 @@ internal static class RepairRules
         var right = book.About.IsDuplicate || book.About.IsRemoved ? ThreadRights.UndoClosing : ThreadRights.Chair;
         if (right.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, book.ClosedBy!.Value)) is { } forbidden)
             return forbidden;
-        var reopened = new ThreadEvent.Reopened(ThreadDecider.Line(book, by));
+        var reopened = new ThreadEvent.Reopened(ThreadDecider.BylineOf(book, by));
         return book.About.IsRemoved ? Decision<ThreadEvent>.Accept([reopened, new ThreadEvent.Restored(reopened.By)]) : reopened;
     }
 

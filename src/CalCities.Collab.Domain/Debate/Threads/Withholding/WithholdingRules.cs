@@ -23,7 +23,7 @@ internal static class WithholdingRules
         if (!PlainText.Fits(reason, ThreadDecider.MaxReasonLength))
             return ThreadRefusals.BadReason;
 
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         ThreadEvent requested = new ThreadEvent.WithholdingRequested(book.Withholding.LastRequest + 1, c.Id, line, c.Text, files, reason);
         if (c.Text != TextAction.Withhold || post.State != PostState.Standing)
             return requested;
@@ -35,7 +35,7 @@ internal static class WithholdingRules
     {
         if (book.Withholding.Requests.FirstOrDefault(one => one.Number == c.Request) is not { } request)
             return WithholdingRefusals.NoRequest;
-        var line = ThreadDecider.Line(book, by);
+        var line = ThreadDecider.BylineOf(book, by);
         var decided = new ThreadEvent.WithholdingDecided(request.Number, request.Post, line, c.IsConfirmed);
         if (!c.IsConfirmed)
             return Forbidden(book, book[request.Post]!, by) is { } forbidden ? forbidden : decided;

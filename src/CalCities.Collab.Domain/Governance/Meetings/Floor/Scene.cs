@@ -55,7 +55,7 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
     }
 
     /// <summary>Chair and clerk pressed the same step, and the other was first. It is taken once, and neither is refused.</summary>
-    internal static bool WasJustTaken(MeetingContext context, MeetingCommand command)
+    internal static bool WasJustDoneByOtherOfficer(MeetingContext context, MeetingCommand command)
     {
         if (command.On is not { } seen || context.Meeting is not Meeting.Sitting { Session: var now } || context.NotPresiding() is not null)
             return false;

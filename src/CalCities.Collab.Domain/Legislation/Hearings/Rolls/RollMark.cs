@@ -9,11 +9,11 @@ public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
     public static ImmutableArray<MemberVote> VotesOn(BillHeard bill) =>
         [.. bill.Marks.Where(mark => mark.Round == bill.Round).Select(mark => mark.Vote)];
 
-    /// <summary>Taking back every report of a roll also takes out its votes, though a member can't take out staff's.</summary>
+    /// <summary>Removes a roll's votes when its last report is struck. Only staff can remove the votes that staff entered.</summary>
     internal static BillHeard AfterStrike(BillHeard bill, Byline by)
     {
-        var isStillReported = bill.IsDone || OpenRoll.Reports(bill).Count > 0;
-        if (isStillReported)
+        var keepsVotes = bill.IsDone || OpenRoll.Reports(bill).Count > 0;
+        if (keepsVotes)
             return bill;
 
         var isStruckByStaff = by.Duty == Duty.Staff;

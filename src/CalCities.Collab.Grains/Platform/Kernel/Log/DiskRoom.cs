@@ -71,7 +71,7 @@ public sealed class DiskRoom : BackgroundService, IHealthCheck
     public bool Explains(Exception failure) => IsCauseOf(failure) && (isFull || failure.GetBaseException() is not IOException);
 
     /// <summary>Something wasn't written, and nobody knows why.</summary>
-    internal void Doubt() => isDoubted = true;
+    internal void RecheckSoon() => isDoubted = true;
 
     /// <summary>Whether a failure, or one that led to it, is that of a full disk.</summary>
     internal static bool IsCauseOf(Exception? failure) => failure switch

@@ -35,7 +35,7 @@ internal sealed class PracticeRoom(GroupFact group, Actor.Person chair, MeetingI
     {
         time = time.AddSeconds(10);
         KnownFact[] facts = [new(Eq.Stream, 1, group), new(chair.Member.Stream, 1, new MemberFact(chair.Profile))];
-        var needed = facts.Where(known => ((ICommand)command).NeedsAt(id.Stream).Contains(known.Stream));
+        var needed = facts.Where(known => ((ICommand)command).NeedsFor(id.Stream).Contains(known.Stream));
         var decision = PracticeDecider.Decide(State, command, new(actor ?? chair, time, [.. needed]) { To = id.Stream });
         foreach (var happened in decision.Events)
         {

@@ -59,7 +59,7 @@ public sealed class PressSequenceTests
     }
 
     [Fact]
-    public async Task The_refusal_of_a_press_that_a_later_one_has_overtaken_is_not_shown()
+    public async Task The_refusal_of_a_press_that_a_later_one_has_replaced_is_not_shown()
     {
         Decide("a", new Outcome.Refused(No));
         await sequence.Receive([Named("b") with { Earlier = ["a"] }]);

@@ -28,14 +28,14 @@ public static class ItemEndings
             return null;
         if (business.Endings.TryGetValue(item, out var stated))
             return stated;
-        if (!session.StatesEndings() || business.Earlier.GetValueOrDefault(item) is not { } called)
+        if (!session.RecordsHowItemsEnd() || business.Earlier.GetValueOrDefault(item) is not { } called)
             return null;
         return IsForAction(session, called.Kind) ? ItemEnding.Continued : ItemEnding.Received;
     }
 
     /// <summary>Whether an item that was never finished goes to the next meeting. Without a quorum, reports do too.</summary>
     internal static bool WaitsIfNotReached(Session session, AgendaItem item) =>
-        session.StatesEndings() && !session.Business.IsFinished(item.Item)
+        session.RecordsHowItemsEnd() && !session.Business.IsFinished(item.Item)
         && (IsForAction(session, item.Text.Kind)
             || (item.Text.Kind == ItemKind.Informational && session is { HasQuorum: false, Results.IsEmpty: true }));
 

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Meetings.Floor;
 internal static class CandidateRules
 {
     /// <summary>Judges the steps that the other rules allow.</summary>
-    public static Decision<MeetingEvent> UnlessRunByCandidate(MeetingContext context, Decision<MeetingEvent> decision)
+    public static Decision<MeetingEvent> RefuseIfRunByCandidate(MeetingContext context, Decision<MeetingEvent> decision)
     {
         if (context.Meeting is not Meeting.Sitting { Session: { Business.Elections.IsEmpty: false } session })
             return decision;

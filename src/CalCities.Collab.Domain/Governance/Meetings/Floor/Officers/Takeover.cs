@@ -32,11 +32,11 @@ public static class Takeover
     }
 
     /// <summary>The day is over, and nobody has adjourned.</summary>
-    internal static Decision<MeetingEvent> AtMidnight(Meeting meeting) =>
+    internal static Decision<MeetingEvent> HandOverOfficesAtMidnight(Meeting meeting) =>
         meeting is Meeting.Sitting { Session.HasHandedOver: false } ? new OfficesHandedOver() : Decision<MeetingEvent>.Accept();
 
     /// <summary>Adds the news for the group, if these steps change who is to be in office. A correction brings its own.</summary>
-    internal static Decision<MeetingEvent> WithNews(Meeting meeting, Decision<MeetingEvent> decision, DecisionContext context)
+    internal static Decision<MeetingEvent> AddNewsOfOfficers(Meeting meeting, Decision<MeetingEvent> decision, DecisionContext context)
     {
         var mayChangeIt = decision.Events.Any(step => step is Reported { Winners: not null } or OfficesHandedOver)
             || (meeting.ItsSession is { HasElection: true } && decision.Events.Any(step => step is VoteClosed or VoteVoided or Adjourned));

@@ -154,7 +154,7 @@ internal static class SpeakingRules
     }
 
     /// <summary>Whatever ends public comment also ends the speech that is under way.</summary>
-    public static Decision<MeetingEvent> ClosingComment(Meeting meeting, Decision<MeetingEvent> decision, DateTimeOffset now)
+    public static Decision<MeetingEvent> EndSpeechIfPublicCommentEnds(Meeting meeting, Decision<MeetingEvent> decision, DateTimeOffset now)
     {
         if (meeting is not Meeting.Sitting { Session: { Business.Stage: Stage.PublicComment, Speakers.Speech: { } speech } session })
             return decision;

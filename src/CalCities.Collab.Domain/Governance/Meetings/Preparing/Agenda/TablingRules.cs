@@ -22,7 +22,7 @@ internal static class TablingRules
         return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts, context.Byline) { Group = plan.Group };
     }
 
-    public static Decision<MeetingEvent> TakeOver(Meeting meeting, MeetingCommand.TakeOver c)
+    public static Decision<MeetingEvent> ReceivePostponedItem(Meeting meeting, MeetingCommand.TakeOver c)
     {
         if (meeting is Meeting.Unscheduled)
             return MeetingRefusals.NoSuchMeeting;

@@ -50,7 +50,7 @@ internal static class DiscussionRules
     }
 
     /// <summary>An item that a person gives another bill loses the discussion of the old one.</summary>
-    public static Decision<MeetingEvent> WithChangedBill(Meeting before, Decision<MeetingEvent> decision)
+    public static Decision<MeetingEvent> UnlinkDiscussionIfBillChanges(Meeting before, Decision<MeetingEvent> decision)
     {
         if (decision.Refusal is not null || decision.Events is not [MeetingEvent.ItemChanged { Item: var now }, ..])
             return decision;

@@ -52,7 +52,7 @@ internal static class DisputeRules
     /// A correction also closes each dispute whose entry it removes, or changes as the member asked. One that brings the entry back opens
     /// the dispute again.
     /// </summary>
-    public static Decision<MeetingEvent> WithSettled(MeetingContext context, Decision<MeetingEvent> decision)
+    public static Decision<MeetingEvent> CloseSettledDisputes(MeetingContext context, Decision<MeetingEvent> decision)
     {
         if (!decision.Events.Any(happened => happened is RecordCorrected or RollClosed)
             || !context.Meeting.Journal.Steps.Exists(step => step.Event is CorrectionProposed { Proposal.Dispute: not null }))

@@ -16,7 +16,7 @@ public static class MinutesForms
         OldFormOf(view.Session) is { } old ? new OldMinutesWriter(view, before, recorded, old) : new MinutesWriter(view, before, recorded);
 
     /// <summary>An item that is finished without a vote has an ending, even if nobody chose one.</summary>
-    internal static bool StatesEndings(this Session session) => session.MinutesForm >= MinutesForm.Sixth;
+    internal static bool RecordsHowItemsEnd(this Session session) => session.MinutesForm >= MinutesForm.Sixth;
 
     /// <summary>A result says that it was by consent, and how many voters had left.</summary>
     internal static bool DetailsResults(this Session session) => session.MinutesForm >= MinutesForm.Second;
