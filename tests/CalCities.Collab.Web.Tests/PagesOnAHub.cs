@@ -8,7 +8,6 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Live.Circuits;
 using CalCities.Collab.Live.SharedViews;
-using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing.Debates;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;

@@ -94,7 +94,7 @@ public sealed class KeptBallotTests(SmallDemo hub, Chromium chromium) : IClassFi
                 const command = { id: newId(), stream, ...commandFor({ vote: 1, wording: 1, seat, answer: 'No' }) };
                 rollQueueAt(stream).add({ command, name: 'An entry on the roll' });
             }
-            """, new[] { Members[1].Value, committee.Meeting.Stream.ToString() });
+            """, new[] { SmallCommittee.Members[1].Value, committee.Meeting.Stream.ToString() });
 
         await Assertions.Expect(phone.Page.Locator(".missed")).ToContainTextAsync("Not recorded in vote 1: No for");
         await NothingIsKept(phone);

@@ -141,7 +141,7 @@ internal static class ThreadFold
     {
         RevisionLengths = post.RevisionLengths.Add(e.Body.Length),
         Mentions = e.Mentions,
-        Marked = post.MarkedStance with { Stance = e.Stance ?? post.MarkedStance.Stance },
+        MarkedStance = post.MarkedStance with { Stance = e.Stance ?? post.MarkedStance.Stance },
         Agreed = NoIds,
         AgreedEarlier = post.AgreedEarlier.Union(post.Agreed),
     };

@@ -52,7 +52,7 @@ public sealed partial class DiscussionTests
         ImmutableArray<PresenceSignal> passing =
             [new(chair, PresenceSignal.Here), new(member, PresenceSignal.Here), new(member, PresenceSignal.Writing)];
         var people = PeopleHere.Of(passing, Services.GetRequiredService<ThreadQueries>());
-        await people.Named;
+        await people.NamesLoaded;
 
         Assert.Same(people, PeopleHere.Of(passing, Services.GetRequiredService<ThreadQueries>()));
         Assert.Equal("Council Member, Arcata; Mayor, Davis", people.Names);
@@ -66,7 +66,7 @@ public sealed partial class DiscussionTests
         var others =
             Enumerable.Range(0, PeopleHere.MostNamed).Select(i => new PresenceSignal(new MemberId($"m{i}"), PresenceSignal.Writing));
         var people = PeopleHere.Of([new(chair, PresenceSignal.Here), .. others], Services.GetRequiredService<ThreadQueries>());
-        await people.Named;
+        await people.NamesLoaded;
 
         Assert.Equal(("Mayor, Davis; and more", "20 people are writing …"), (people.Names, people.WhoElseIsWriting(chair)));
     }

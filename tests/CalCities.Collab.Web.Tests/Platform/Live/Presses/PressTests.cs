@@ -1,5 +1,5 @@
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Voting;
+using CalCities.Collab.Meetings.Floor;
 
 namespace CalCities.Collab.Live.Presses;
 
