@@ -90,7 +90,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
 
     /// <summary>Says, as reading.js does, that the posts of these numbers were on the screen.</summary>
     public Task HasRead(IEnumerable<int> numbers) =>
-        Send("BeginInvokeDotNetFromJS", "1", null, "Read", discussion, $"[[{string.Join(',', numbers)}]]");
+        Send("BeginInvokeDotNetFromJS", "1", null, "MarkPostsRead", discussion, $"[[{string.Join(',', numbers)}]]");
 
     /// <summary>Gives up its circuit and its connection, as Blazor.pauseCircuit does.</summary>
     public async Task Pause()

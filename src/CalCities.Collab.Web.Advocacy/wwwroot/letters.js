@@ -1,6 +1,6 @@
 // The browser's part of a letter's draft: what is typed is kept here until the hub has it, over lost lines and loaded pages.
 import { storedDraft } from './drafts.js';
-import { after, call, connection } from './circuit.js';
+import { debounce, call, connection } from './circuit.js';
 
 /** The fields ([data-field]) in `root`; `owner` is their component on the server, `values` what the hub has. */
 export function draft(root, owner, { place, values }) {
@@ -45,7 +45,7 @@ export function draft(root, owner, { place, values }) {
         show(hub);
     }
 
-    const tell = after(300, () => {
+    const tell = debounce(300, () => {
         // What the hub has by now it was told with that.
         for (const name of untold) if (waiting.has(name)) call(owner, 'Type', name, waiting.get(name)).catch(() => { });
         untold.clear();
@@ -67,7 +67,7 @@ export function draft(root, owner, { place, values }) {
         }
     }
 
-    const keepLater = after(5000, keep);
+    const keepLater = debounce(5000, keep);
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
     on(root, 'input', ({ target }) => {
         const name = target.dataset?.field;

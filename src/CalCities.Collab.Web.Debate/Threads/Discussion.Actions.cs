@@ -47,19 +47,19 @@ public sealed partial class Discussion : IDiscussionActions
         if (isMarkedUnread)
             return;
 
-        await Marks.MarkRead(Thread, seen);
+        await ReadMarks.MarkRead(Thread, seen);
         Inbox.NotifyMarksChanged(Me);
         var hasFewerUnread = model?.MarkRead(seen) == true;
         if (hasFewerUnread)
             Render();
     }
 
-    /// <summary>Marks the latest post of others as unread, and leaves the page, where it would be read again at once.</summary>
+    /// <summary>ReadMarks the latest post of others as unread, and leaves the page, where it would be read again at once.</summary>
     public async Task MarkUnread()
     {
         isMarkedUnread = true;
         if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
-            await Marks.MarkUnread(Thread, latest.Version);
+            await ReadMarks.MarkUnread(Thread, latest.Version);
         Inbox.NotifyMarksChanged(Me);
         Navigation.NavigateTo("/threads?show=unread");
     }

@@ -24,7 +24,7 @@ public sealed partial class Discussion
     private UrgentValues renderedFor;
     private ITimer? delayedRender;
 
-    private UrgentValues UrgentState => new(thread!.Viewer, thread.State, thread.View?.LastOtherChange);
+    private UrgentValues UrgentState => new(thread!.Viewer, thread.State, thread.View?.LastNonPostVersion);
 
     public override ValueTask DisposeAsync()
     {
@@ -80,14 +80,14 @@ public sealed partial class Discussion
         if (model is null)
         {
             var latest = Math.Min(Meeting?.NewIn(view) ?? Latest, PostWindow.AtFirst);
-            model = new DiscussionModel(view, viewer, today, readBefore!, IsPage, latest);
+            model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsPage, latest);
             channel = NewHtmlChannel();
             rows = new ShownPosts(channel);
         }
 
         var announcement = model.Apply(view, viewer, today);
         model.OfferFloor(Meeting?.GiveFloor is not null);
-        rows.Show(model.Posts, model.Reader, Meeting is { IsVoting: true } ? null : announcement);
+        rows.Show(model.Posts, model.RowState, Meeting is { IsVoting: true } ? null : announcement);
     }
 
     /// <summary>The count changes at once, and the names when they have been looked up.</summary>
@@ -134,6 +134,6 @@ public sealed partial class Discussion
     }
 
     /// <summary>The page renders at once when any of these changes, even in a crowd, since the change may hide a post.</summary>
-    /// <param name="LastOtherChange">The version of the last event that was neither a post nor an agreement.</param>
-    private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastOtherChange);
+    /// <param name="LastNonPostVersion">The version of the last event that was neither a post nor an agreement.</param>
+    private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastNonPostVersion);
 }

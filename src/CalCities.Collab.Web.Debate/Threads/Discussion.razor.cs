@@ -12,7 +12,9 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// A discussion, on its own page, a bill's or a meeting's. It connects a <see cref="DiscussionModel"/> to the subscription and to the
-/// browser (posts.js), and one of three layouts draws it. Give it the thread as its key.
+/// browser (posts.js), and one of three layouts draws it. Set its @key to the thread's id.
+/// This file subscribes. Discussion.Rendering.cs keeps the model, the rows and who is here up to date, and Discussion.Actions.cs
+/// carries out what the reader does and checks her recusal.
 /// </summary>
 public sealed partial class Discussion : LiveComponent
 {
@@ -32,7 +34,7 @@ public sealed partial class Discussion : LiveComponent
 
     private Watch<ThreadView>? thread;
     private Watch<GroupView>? ownGroup;
-    private Versions? readBefore;
+    private Versions? readAtStartOfVisit;
     private DiscussionModel? model;
     private ElementReference root;
     private PostId? postToFocus;
@@ -59,7 +61,7 @@ public sealed partial class Discussion : LiveComponent
     [Inject] private InboxReader Inbox { get; set; } = null!;
     [Inject] private ILogger<Discussion> Logger { get; set; } = null!;
 
-    private IDraftsAndMarksGrain Marks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
+    private IDraftsAndMarksGrain ReadMarks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     /// <summary>Null except on the thread's own page.</summary>
     private PageTab? OpeningTab
@@ -84,7 +86,7 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>The browser says whether the last post is on the screen.</summary>
     [JSInvokable]
-    public void AtEnd(bool isInSight) => model?.IsEndInSight = isInSight;
+    public void SetEndInSight(bool isInSight) => model?.IsEndInSight = isInSight;
 
     /// <summary>Brings the post or card that an anchor names onto the page; false if there is none.</summary>
     [JSInvokable]
@@ -100,7 +102,7 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>The browser has had the posts of these numbers on the screen.</summary>
     [JSInvokable]
-    public async Task Read(int[]? numbers)
+    public async Task MarkPostsRead(int[]? numbers)
     {
         if (model is not null)
             await MarkRead(UnreadPosts.VersionsOf(model.View, numbers ?? []));
@@ -108,13 +110,14 @@ public sealed partial class Discussion : LiveComponent
 
     protected override async Task Follow()
     {
-        if (readBefore is null)
+        if (readAtStartOfVisit is null)
         {
-            var readByThread = await Marks.ReadIn([Thread]);
-            readBefore = readByThread[Thread];
+            var readByThread = await ReadMarks.ReadIn([Thread]);
+            readAtStartOfVisit = readByThread[Thread];
             postToFocus = OpensAt;
         }
 
+        // Being present makes her count among those who are here.
         thread = await Watch(Thread, present: true);
         if (thread.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
             ownGroup = await Watch(group);
@@ -136,18 +139,24 @@ public sealed partial class Discussion : LiveComponent
         }
     }
 
-    /// <summary>A caucus lets its members hide that they belong to it. Writing where everyone reads would reveal that.</summary>
-    private bool MayBeHiddenMemberOf(GroupId group) => group.KeepsOwnRecord() && thread?.Viewer?.Profile.RoleIn(group) is not null;
+    /// <summary>Some groups let members hide that they belong. Writing where everyone reads would reveal that.</summary>
+    private bool MayBeHiddenMemberOf(GroupId group)
+    {
+        // Only a group that keeps its own record, such as a caucus, can have a private roster.
+        var mayHavePrivateRoster = group.KeepsOwnRecord();
+        var isMember = thread?.Viewer?.Profile.RoleIn(group) is not null;
+        return mayHavePrivateRoster && isMember;
+    }
 
     private ShownDiscussion Snapshot(DiscussionModel shown)
     {
-        var debater = new Debater(shown.Viewer, LatestView, SendCommand) { Refusals = shown.Reader.Refusals };
+        var debater = new Debater(shown.Viewer, LatestView, SendCommand) { Refusals = shown.RowState.Refusals };
         var isForAllMembers = shown.View.Head!.Readers == Readers.AllMembers;
         return new ShownDiscussion(shown, debater, this)
         {
             State = thread!.State,
             Here = here,
-            BlazorRows = rows.DrawnByBlazor,
+            RowsInMarkup = rows.DrawnByBlazor,
             RowChannel = channel?.Id,
             Meeting = Meeting,
             Recusal = recusal,

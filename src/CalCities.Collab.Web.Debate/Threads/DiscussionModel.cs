@@ -22,7 +22,7 @@ internal sealed class DiscussionModel
     private Versions readVersions;
 
     private DateOnly today;
-    private (PostId After, ThreadLine Line)[] inserts = [];
+    private (PostId After, PostInsert Insert)[] inserts = [];
 
     /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
     /// <param name="latest">How many of the latest posts it opens with.</param>
@@ -41,7 +41,9 @@ internal sealed class DiscussionModel
         Unread = new UnreadPosts(view, readVersions, viewer.Member, allPosts.From);
         if (isPage && Unread.FirstNew is { } first)
             allPosts.Include(view.Find(first)!.Number - 1);
-        Reader = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, []).WithRights(viewer.Profile, view, isPage);
+
+        var withoutRights = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, Opened: []);
+        RowState = withoutRights.WithRights(viewer.Profile, view, isPage);
         PlaceInserts();
     }
 
@@ -52,7 +54,7 @@ internal sealed class DiscussionModel
     public Viewer Viewer { get; private set; }
 
     /// <summary>The state of the rows for her: her rights in them, and what she has opened or was refused.</summary>
-    public PostReader Reader { get; private set; }
+    public PostReader RowState { get; private set; }
 
     public UnreadPosts Unread { get; }
     public bool HasWritten { get; private set; }
@@ -65,7 +67,7 @@ internal sealed class DiscussionModel
     /// <summary>True on her first visit to a long discussion. A phone then shows the state of the argument before its posts.</summary>
     public bool OpensOnOverview { get; }
 
-    /// <summary>True after she presses "If amended", or "Oppose" where others have named conditions. She is then offered them.</summary>
+    /// <summary>True after she presses "If amended", or "Oppose" where others have named conditions. A list of conditions opens.</summary>
     public bool AsksConditions { get; set; }
 
     /// <summary>What the reader has asked to turn into a motion.</summary>
@@ -92,21 +94,22 @@ internal sealed class DiscussionModel
     public PostList Posts => filtered is null ? PostList.Of(View, allPosts, today) : new(View, filtered.Shown, today);
 
     /// <summary>Moves on to a later view. Returns what a screen reader should say of others' new posts, if there are any.</summary>
-    public string? Apply(ThreadView view, Viewer viewer, DateOnly day)
+    public string? Apply(ThreadView newView, Viewer newViewer, DateOnly day)
     {
-        var added = NewPosts.Between(View, view);
-        var isMoreThanPosts = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
-        View = view;
-        Viewer = viewer;
+        var added = NewPosts.Between(View, newView);
+        var hasOtherChanges = newView.LastNonPostVersion != View.LastNonPostVersion || newViewer != Viewer;
+        View = newView;
+        Viewer = newViewer;
         today = day;
-        HasWritten |= added.HasOneBy(viewer.Member);
-        allPosts.Follow(view.Posts.Count, IsEndInSight && filtered is null);
-        filtered?.Follow(view, IsEndInSight);
-        if (isMoreThanPosts || added.HasQuestion)
-            Reader = Reader.WithRights(viewer.Profile, view, isPage);
-        if (isMoreThanPosts)
+
+        HasWritten |= added.HasOneBy(Viewer.Member);
+        allPosts.Follow(View.Posts.Count, IsEndInSight && !IsFiltered);
+        filtered?.Follow(View, IsEndInSight);
+        if (hasOtherChanges || added.HasQuestion)
+            RowState = RowState.WithRights(Viewer.Profile, View, isPage);
+        if (hasOtherChanges)
             PlaceInserts();
-        return added.AnnouncementFor(viewer.Member);
+        return added.AnnouncementFor(Viewer.Member);
     }
 
     public void SetFilter(PostFilter filter)
@@ -165,19 +168,19 @@ internal sealed class DiscussionModel
         if (action == RowAction.Propose)
             Proposing = new() { Post = post };
 
-        var row = Reader.Opened.GetValueOrDefault(post.Id);
-        Reader = action switch
+        var row = RowState.Opened.GetValueOrDefault(post.Id);
+        RowState = action switch
         {
-            RowAction.ShowHistory => Reader.With(post.Id, row with { History = true }),
-            RowAction.CloseHistory => Reader.With(post.Id, row with { History = false }),
-            RowAction.ShowWhoAgrees => Reader.With(post.Id, row with { AllWhoAgree = true }),
-            RowAction.CloseWhoAgrees => Reader.With(post.Id, row with { AllWhoAgree = false }),
-            RowAction.ShowReplies => Reader.With(post.Id, row with { Replies = true }),
-            RowAction.CloseReplies => Reader.With(post.Id, row with { Replies = false }),
-            RowAction.Edit => Reader with { Form = (post.Id, RowForm.Edit) },
-            RowAction.Hide => Reader with { Form = (post.Id, RowForm.Hide) },
-            RowAction.ChooseQuestion => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
-            _ => Reader,
+            RowAction.ShowHistory => RowState.With(post.Id, row with { History = true }),
+            RowAction.CloseHistory => RowState.With(post.Id, row with { History = false }),
+            RowAction.ShowWhoAgrees => RowState.With(post.Id, row with { AllWhoAgree = true }),
+            RowAction.CloseWhoAgrees => RowState.With(post.Id, row with { AllWhoAgree = false }),
+            RowAction.ShowReplies => RowState.With(post.Id, row with { Replies = true }),
+            RowAction.CloseReplies => RowState.With(post.Id, row with { Replies = false }),
+            RowAction.Edit => RowState with { Form = (post.Id, RowForm.Edit) },
+            RowAction.Hide => RowState with { Form = (post.Id, RowForm.Hide) },
+            RowAction.ChooseQuestion => RowState with { Form = (post.Id, RowForm.ChooseQuestion) },
+            _ => RowState,
         };
     }
 
@@ -213,33 +216,37 @@ internal sealed class DiscussionModel
 
         if (edited is null && draft.InReplyTo is null)
             ShowLatest(latest);
-        if (edited is { } post && Reader.Form == (post, RowForm.Edit))
+        if (edited is { } post && RowState.Form == (post, RowForm.Edit))
             CloseForm();
     }
 
-    /// <summary>The reader's stance, if her post was written under another one. An edit can mark the post with it.</summary>
-    public Stance NewStanceFor(PostView post) => post.Stance == Stance.Question || post.Stance == OwnStance ? Stance.None : OwnStance;
+    /// <summary>The stance that an edit may put on her post: her own, if it has changed since. None if there is none to offer.</summary>
+    public Stance StanceToOfferFor(PostView post)
+    {
+        var isOutOfDate = post.Stance != Stance.Question && post.Stance != OwnStance;
+        return isOutOfDate ? OwnStance : Stance.None;
+    }
 
     /// <summary>Gives others' posts a button with which the chair of a meeting recognizes their writers.</summary>
     public void OfferFloor(bool isOffered)
     {
-        if (Reader.GivesFloor != isOffered)
-            Reader = Reader with { GivesFloor = isOffered };
+        if (RowState.GivesFloor != isOffered)
+            RowState = RowState with { GivesFloor = isOffered };
     }
 
-    public void CloseForm() => Reader = Reader with { Form = null };
+    public void CloseForm() => RowState = RowState with { Form = null };
 
     /// <summary>A refusal stays at its post, motion or poll until the next press there.</summary>
     public void SetRefusal(string subject, Refusal? refusal)
     {
-        var refusals = refusal is null ? Reader.Refusals.Remove(subject) : Reader.Refusals.SetItem(subject, refusal);
-        Reader = Reader with { Refusals = refusals };
+        var refusals = refusal is null ? RowState.Refusals.Remove(subject) : RowState.Refusals.SetItem(subject, refusal);
+        RowState = RowState with { Refusals = refusals };
     }
 
     /// <summary>The card of a motion or poll, such as "poll-1", is in the row of the post before it.</summary>
     private PostView? PostBeforeCard(string name)
     {
-        var card = View.Questions.FirstOrDefault(asked => asked.Question == GroupQuestion.Parse(name));
+        var card = View.Cards.FirstOrDefault(asked => asked.Question == GroupQuestion.Parse(name));
         return card.After is { } post ? View.Find(post) : null;
     }
 
@@ -255,18 +262,18 @@ internal sealed class DiscussionModel
         if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
             return null;
 
-        var isNewStanceChosen = chosen != Stance.None && chosen == NewStanceFor(post);
+        var isNewStanceChosen = chosen != Stance.None && chosen == StanceToOfferFor(post);
         return isNewStanceChosen ? chosen : post.Stance;
     }
 
     /// <summary>Inserts the cards of motions and polls, and notes of events, between the posts. Equal ones aren't redrawn.</summary>
     private void PlaceInserts()
     {
-        var now = isPage ? ThreadLine.In(View, Progress?.Results ?? []).ToArray() : [];
-        if (now.SequenceEqual(inserts))
+        var newInserts = isPage ? PostInsert.In(View, Progress?.Results ?? []).ToArray() : [];
+        if (newInserts.SequenceEqual(inserts))
             return;
 
-        inserts = now;
-        Reader = Reader with { Lines = now.ToLookup(placed => placed.After, placed => placed.Line) };
+        inserts = newInserts;
+        RowState = RowState with { Inserts = inserts.ToLookup(entry => entry.After, entry => entry.Insert) };
     }
 }

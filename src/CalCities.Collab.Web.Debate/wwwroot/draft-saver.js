@@ -1,5 +1,5 @@
 // Hands a writing box's draft to its Composer on the server, which keeps a copy for her other devices.
-import { after, call } from './circuit.js';
+import { debounce, call } from './circuit.js';
 
 /** @typedef {import('./writing-box.js').Draft} Draft */
 
@@ -13,9 +13,16 @@ const saveAfterPause = 700;
 const saveAtLeastEvery = 3000;
 const retryAfter = 1500;
 
+/** An empty text is one empty part. @param {string} text */
+function splitIntoParts(text) {
+    // Half of a character that takes two code units can't be sent as JSON.
+    const wellFormed = text.replace(/\p{Surrogate}/gu, '\ufffd');
+    return wellFormed.match(textPart) ?? [''];
+}
+
 /** The ids of the picked people whose names are still in the text. @param {Draft} draft */
-function mentionsIn({ text, known }) {
-    const named = known.filter(([name]) => text.includes(`@${name}`));
+function mentionsIn({ text, known: pickedPeople }) {
+    const named = pickedPeople.filter(([name]) => text.includes(`@${name}`));
     const ids = new Set(named.map(([, id]) => id));
     return [...ids].slice(0, maxMentions);
 }
@@ -29,7 +36,7 @@ function mentionsIn({ text, known }) {
  */
 export async function handOver(composer, draft, method, ...args) {
     const { key, revision, stance, citation, files, asked, replaces } = draft;
-    const parts = draft.text.replace(/\p{Surrogate}/gu, '\ufffd').match(textPart) ?? [''];
+    const parts = splitIntoParts(draft.text);
     const written = { key, revision, parts: parts.length, stance, citation, mentions: mentionsIn(draft), files, asked, replaces };
 
     // A circuit keeps the order of calls, so none has to wait for the one before it.
@@ -42,7 +49,7 @@ export async function handOver(composer, draft, method, ...args) {
 export class DraftSaver {
     isSaving = false;
     lastTryAt = 0;
-    saveLater = after(saveAfterPause, () => this.save());
+    saveLater = debounce(saveAfterPause, () => this.save());
 
     /** @param {import('./writing-box.js').WritingBox} box @param {number} savedRevision */
     constructor(box, savedRevision) {
@@ -66,6 +73,8 @@ export class DraftSaver {
 
         this.isSaving = true;
         this.lastTryAt = performance.now();
+
+        // The Composer joins one text at a time, so no draft is handed over while a post may be on its way.
         if (!box.sender.hasWaitingPosts) await this.trySave(box.draft);
         this.isSaving = false;
 
@@ -74,7 +83,7 @@ export class DraftSaver {
             return;
         }
 
-        // The device's copy would come back after the draft is posted from another device.
+        // The hub has the draft, so the device's copy is deleted. Otherwise it would reappear after she posts from another device.
         if (!box.sender.hasWaitingPosts) box.stored.removeCopy();
     }
 

@@ -1,10 +1,10 @@
 // Names after an @ in a writing box: arrows choose, Enter or Tab takes, Escape closes.
-import { after, call } from './circuit.js';
+import { debounce, call } from './circuit.js';
 
 /** A name that is taken goes into `box`, and with its member's id into `known`. */
 export function suggestNames({ box, list, liveRegion, owner, known, onPicked, warn }) {
     let people = [], at = -1, asked = 0;
-    const askLater = after(120, ask);
+    const askLater = debounce(120, ask);
 
     function beginning() {
         const match = /(?:^|[\s(])@([^@\n]{0,40})$/u.exec(box.value.slice(0, box.selectionStart));

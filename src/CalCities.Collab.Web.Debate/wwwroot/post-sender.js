@@ -49,8 +49,8 @@ export class PostSender {
         const stream = box.root.closest('[data-stream]')?.getAttribute('data-stream') ?? '';
         this.buttonQueue = box.settings.isEdit ? null : queueAt(stream);
         if (this.buttonQueue) {
-            this.queue.waitsFor = this.buttonQueue;
-            this.buttonQueue.waitsFor = this.queue;
+            this.queue.pairedQueue = this.buttonQueue;
+            this.buttonQueue.pairedQueue = this.queue;
         }
     }
 
@@ -70,7 +70,7 @@ export class PostSender {
 
     stop() {
         this.disconnect();
-        if (this.buttonQueue?.waitsFor === this.queue) this.buttonQueue.waitsFor = null;
+        if (this.buttonQueue?.pairedQueue === this.queue) this.buttonQueue.pairedQueue = null;
     }
 
     /** Queues the box's draft, in place of an earlier press for it. */

@@ -40,7 +40,7 @@ export async function follow(section, owner) {
         const isAtEnd = !last || last.getBoundingClientRect().top < innerHeight;
         if (isAtEnd === wasAtEnd) return;
         wasAtEnd = isAtEnd;
-        call(owner, 'AtEnd', isAtEnd).catch(() => { });
+        call(owner, 'SetEndInSight', isAtEnd).catch(() => { });
     }
 
     on(document, 'visibilitychange', () => { marks.tell(); marks.look(); arrivals.onVisibilityChange(); });

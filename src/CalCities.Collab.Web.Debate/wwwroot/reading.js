@@ -35,7 +35,7 @@ export function markReading(room, posts, owner, lowerEdge) {
         const seen = untold.splice(0);
         if (!seen.length) return;
         toldAt = performance.now();
-        call(owner, 'Read', seen).catch(() => setTimeout(() => seen.forEach(number => read.delete(number)), resendEvery));
+        call(owner, 'MarkPostsRead', seen).catch(() => setTimeout(() => seen.forEach(number => read.delete(number)), resendEvery));
     }
 
     /** The numbers of the posts of which half, or some lines, can be seen. */

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Hearings;
 /// <summary>The page from which someone in the room reports a hearing, and staff confirm or take back the reports.</summary>
 public sealed partial class HearingReportPage : LiveComponent
 {
-    /// <summary>Each position that is shown watches a stream, and a day of the suspense file has hundreds of bills.</summary>
+    /// <summary>Each position that is shown watches a stream, and an Appropriations hearing can have hundreds of bills.</summary>
     private const int MaxPositions = 60;
 
     private readonly Sending sending = new();
@@ -48,7 +48,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private DateOnly Today => California.Day(Now);
     private bool MayManage => watch?.Viewer is { } viewer && HearingRights.MayManage(viewer.Profile);
 
-    /// <summary>True once the hearing and the committees' rules are read. Before that, the page states nothing about them.</summary>
+    /// <summary>True once the hearing and the deadlines for letters are read. Before that, the page states neither.</summary>
     private bool IsKnown
     {
         get
@@ -101,9 +101,9 @@ public sealed partial class HearingReportPage : LiveComponent
         var day = Hearing.Day;
         legislature = await Watch(LegislatureId.California);
         watch = await Watch(Hearing);
-        rules = await WatchIndex(HearingQueries.TopicOfLetterRules, "all", Hearings.LetterRules, static (_, all) => all);
+        rules = await WatchIndex(HearingQueries.TopicOfLetterRules, name: "all", Hearings.LetterRules, ShowToEveryone);
         hearingsThatDay = await WatchIndex(
-            HearingQueries.TopicOfAll, $"{day:o} {day:o}", cancel => Hearings.Between(day, day, cancel), static (_, all) => all);
+            HearingQueries.TopicOfAll, name: $"{day:o} {day:o}", cancel => Hearings.Between(day, day, cancel), ShowToEveryone);
         await ReadNotes();
     }
 
@@ -121,6 +121,8 @@ public sealed partial class HearingReportPage : LiveComponent
             await desk.Focus();
         }
     }
+
+    private static T ShowToEveryone<T>(Viewer viewer, T list) => list;
 
     private async Task ReadNotes() => notes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
 

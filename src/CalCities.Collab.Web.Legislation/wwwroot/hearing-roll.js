@@ -1,7 +1,7 @@
 // A reporter's presses on a committee's roll (RollSheet). Each shows at once, and waits in the queue until the hub has answered it.
 // Hearing rooms have poor reception, so the count on the screen includes the votes that still wait. A result carries that count, and
 // the hub refuses it unless its own count is the same.
-import { after } from './circuit.js';
+import { debounce } from './circuit.js';
 import { setText } from './notes.js';
 import { newId, rollQueueAt } from './press-queue.js';
 
@@ -23,7 +23,7 @@ const rollOf = sheet => ({ bill: sheet.dataset.bill, round: Number(sheet.dataset
 class HearingRoll {
     listening = new AbortController();
     pageChanges = new MutationObserver(() => this.draw());
-    forgetAnsweredSoon = after(shownWithin + 100, () => this.forgetAnswered());
+    forgetAnsweredSoon = debounce(shownWithin + 100, () => this.forgetAnswered());
 
     /** @type {Element | null} */
     lastButton = null;

@@ -10,7 +10,7 @@ public sealed class MissedPresses
     /// <summary>A refused objection stays when the meeting moves on, since that is usually why it was refused.</summary>
     private RefusedObjection? objection;
 
-    /// <summary>Notes what came of a command. Any but a ballot or an objection is ignored.</summary>
+    /// <summary>Notes what came of a command. Only ballots and objections are noted.</summary>
     public void Note(ICommand command, Refusal? refusal, MeetingView view)
     {
         if (view.Session is not { } session)
@@ -58,9 +58,10 @@ public sealed class MissedPresses
 
     public string? ObjectionSentence(Session session)
     {
-        if (objection is not var (vote, why))
+        if (objection is null)
             return null;
 
+        var (vote, why) = objection;
         var wasVoiceVote = session.Results.Any(done => done.Vote.Vote == vote && done.Vote.Method == VoteMethod.Voice);
         var name = wasVoiceVote ? "demand for a roll call" : "objection";
         var cameTooLate = why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow;

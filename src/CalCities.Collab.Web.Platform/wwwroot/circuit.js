@@ -53,7 +53,7 @@ export function call(owner, method, ...args) {
 }
 
 /** Debounces: `act` runs once the returned function has not been called for `delay` ms. @param {number} delay @param {() => void} act */
-export function after(delay, act) {
+export function debounce(delay, act) {
     let timer = 0;
     return Object.assign(() => { clearTimeout(timer); timer = setTimeout(act, delay); }, { stop: () => clearTimeout(timer) });
 }

@@ -10,16 +10,19 @@ import { isLate, queueAt, rollQueueAt } from './press-queue.js';
  * @property {string} stream
  * @property {string} kind
  * @property {object} command Its fields.
- * @property {string} [subject]
- * @property {number} [seen]
- * @property {string[]} [earlier]
- * @property {string} [undoes]
+ * @property {string} [subject] The part of the page that it is about.
+ * @property {number} [seen] The version that the page showed.
+ * @property {string[]} [earlier] The ids of the presses that it supersedes.
+ * @property {string} [undoes] The id of the press that it undoes.
  */
 
 /** @typedef {import('./press-queue.js').Press} Press */
 
 // A circuit takes 32 KB in a message, and a press with all its earlier ids is nearly 1 KB.
 const maxBatch = 30;
+
+/** A point this many pixels inside a refusal is tested for being covered. */
+const textInset = 20;
 
 const httpTimeout = 2500;
 const tooLate = 'It got no answer for half an hour. Check the page, then press again if it is missing.';
@@ -28,13 +31,17 @@ const tooLate = 'It got no answer for half an hour. Check the page, then press a
 function isOnScreen(refusal) {
     for (const shown of document.querySelectorAll('.refusal')) {
         const { x, y, height } = shown.getBoundingClientRect();
-        const isUncovered = document.elementFromPoint(x + 20, y + height / 2) === shown;
+        const isUncovered = document.elementFromPoint(x + textInset, y + height / 2) === shown;
         if (shown.textContent === refusal && isUncovered) return true;
     }
     return false;
 }
 
-/** Shows the hub's sentences about the first presses, each once. @param {Press[]} presses @param {string[]} sentences */
+/**
+ * Shows each refusal once.
+ * @param {Press[]} presses
+ * @param {string[]} sentences One for each press that was answered, in order. It is empty where there is nothing to show.
+ */
 function showRefusals(presses, sentences) {
     const messages = new Set();
     for (const [place, sentence] of sentences.entries()) {
@@ -50,6 +57,8 @@ function showRefusals(presses, sentences) {
  */
 const unlessLate = send => async presses => {
     if (!isLate(presses[0])) return send(presses);
+
+    // The press counts as answered, so the queue drops it.
     showRefusals(presses, [tooLate]);
     return 1;
 };

@@ -5,7 +5,7 @@ import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
 
 /**
  * @typedef {object} Press
- * @property {any} command What is sent. With a `refusal`, it stays and holds the queue until the person decides.
+ * @property {any} command What is sent. A sender can set its `refusal`. It then holds the queue until the person decides.
  * @property {number} at When it was pressed.
  * @property {string} [name] What messages call it, such as "Your post".
  * @property {string} [page] The address that sends it when it is opened, if the person has left.
@@ -48,11 +48,15 @@ export class PressQueue {
     send = null;
     isSending = false;
 
-    /** True if the last try got no answer. */
+    /** True if the last try got no answer, so that the same press is still next. */
     isStalled = false;
 
-    /** Another queue whose earlier presses go first, such as a stance before the post that it marks. @type {PressQueue | null} */
-    waitsFor = null;
+    /**
+     * A queue with which this one takes turns, so that the presses of both arrive in the order in which they were made. A discussion's
+     * posts and its stances are paired.
+     * @type {PressQueue | null}
+     */
+    pairedQueue = null;
 
     retryAfter = resendEvery;
     retryTimer = 0;
@@ -118,40 +122,39 @@ export class PressQueue {
         if (!isStored) stored.remove();
 
         dispatchEvent(new Event('presses'));
-        this.wakeOtherQueue();
+        this.wakePairedQueue();
     }
 
-    /** The two queues wait for each other, so a change in this one may let the other send. A stalled one has its own timer. */
-    wakeOtherQueue() {
-        const other = this.waitsFor;
-        if (other && !other.isStalled) other.deliver();
+    /** A change in this queue may let the paired one send. A stalled queue has its own timer. */
+    wakePairedQueue() {
+        const paired = this.pairedQueue;
+        if (paired && !paired.isStalled) paired.deliver();
     }
 
-    /** The presses that may be sent now: those made no later than the other queue's oldest. */
+    /** The presses that may be sent now: those made no later than the paired queue's oldest. */
     pressesInTurn() {
-        const other = this.waitsFor?.next;
-        const end = other ? this.waiting.findIndex(press => other.at < press.at) : -1;
-        return end < 0 ? this.waiting : this.waiting.slice(0, end);
+        const oldestOfPaired = this.pairedQueue?.next;
+        if (!oldestOfPaired) return this.waiting;
+
+        const firstLater = this.waiting.findIndex(press => press.at > oldestOfPaired.at);
+        return firstLater < 0 ? this.waiting : this.waiting.slice(0, firstLater);
     }
 
     async deliver() {
         const { next, send } = this;
-        const sent = this.pressesInTurn();
-        if (!next || !send || this.isSending || !sent.length) return;
+        const batch = this.pressesInTurn();
+        if (!next || !send || this.isSending || !batch.length) return;
 
         clearTimeout(this.retryTimer);
         this.isSending = true;
-        const answeredCount = await send(sent).catch(() => 0);
+        const answeredCount = await send(batch).catch(() => 0);
         this.isSending = false;
 
-        // Presses may have been added or replaced during the call.
-        const answered = sent.slice(0, answeredCount);
-        const left = this.waiting.filter(press => !answered.includes(press));
-
-        // A sender holds the queue by putting a refusal on the command. That press has its answer, so the queue isn't stalled.
-        const isHeld = !!next.command.refusal;
-        this.isStalled = left[0] === next && !isHeld;
-        this.store(left);
+        // Presses may have been added, replaced or held during the call, so the queue is read again.
+        const answered = batch.slice(0, answeredCount);
+        this.waiting = this.waiting.filter(press => !answered.includes(press));
+        this.isStalled = this.next === next;
+        this.store(this.waiting);
 
         const hasSameSender = this.send === send;
         if (this.isStalled && hasSameSender) this.retryTimer = setTimeout(() => this.deliver(), this.retryAfter);

@@ -27,8 +27,15 @@ const around = (element, name) => element.closest(`[data-${name}]`)?.getAttribut
 /** @param {Element} button */
 const queueOf = button => queueAt(around(button, 'stream'));
 
-/** @param {HTMLElement} button @param {import('./press-queue.js').Press} press */
-const isPressOf = (button, press) => !!press.source && [button.dataset.press, button.dataset.undo].includes(press.source);
+/**
+ * True if a press was made with this button. A press's source is the data-press or data-undo that it was made from.
+ * @param {HTMLElement} button
+ * @param {import('./press-queue.js').Press} press
+ */
+function isPressOf(button, press) {
+    const commands = [button.dataset.press, button.dataset.undo];
+    return !!press.source && commands.includes(press.source);
+}
 
 /** The JSON of the command that a button sends next. @param {HTMLElement} button @param {boolean} isChosen */
 const nextCommand = (button, isChosen) => (isChosen && button.dataset.undo) || button.dataset.press || '';
@@ -40,8 +47,11 @@ function waitingPressFor(button) {
 
     const subject = around(button, 'press-subject');
     const onSubject = waiting.filter(press => press.subject === subject);
-    const isOneOfGroup = button.hasAttribute('aria-pressed') && !button.closest('[data-several]');
-    return isOneOfGroup ? onSubject.at(-1) : onSubject.findLast(press => isPressOf(button, press));
+
+    // Among buttons that work like radio buttons, a press on any of them decides this one too.
+    const isLikeRadioButton = button.hasAttribute('aria-pressed') && !button.closest('[data-several]');
+    if (isLikeRadioButton) return onSubject.at(-1);
+    return onSubject.findLast(press => isPressOf(button, press));
 }
 
 /** @param {HTMLElement} button */
@@ -56,7 +66,7 @@ function nameOf(button) {
 function enqueue(button) {
     const waiting = waitingPressFor(button);
 
-    // A press's source is the data-press or data-undo that it was made from. A waiting press is newer than what the page shows.
+    // A waiting press is newer than what the page shows, so it says whether the button is chosen.
     const isChosen = waiting ? waiting.source === button.dataset.press : button.ariaPressed === 'true';
     const source = nextCommand(button, isChosen);
     const stream = around(button, 'stream');
@@ -70,20 +80,29 @@ function enqueue(button) {
     if (button.closest('#first-look') && !queue.send) deliverByHttp(stream, showRecordedOnFirstLook);
 }
 
-/** The hub never draws a first look again, so this marks the button. @param {import('./press-queue.js').Press} press */
+/** @param {HTMLElement} button @param {boolean} isChosen */
+function showChoice(button, isChosen) {
+    const group = /** @type {HTMLElement} */ (button.parentElement);
+    if (!group.hasAttribute('data-several')) {
+        for (const sibling of group.querySelectorAll(':scope > [aria-pressed]')) sibling.ariaPressed = 'false';
+    }
+    if (button.hasAttribute('aria-pressed')) button.ariaPressed = `${isChosen}`;
+
+    // A ballot's stylesheet hides the old receipt beside a group that is marked as outdated.
+    group.toggleAttribute('data-outdated', true);
+}
+
+/** The hub never draws a first look again, so the browser shows the result. @param {import('./press-queue.js').Press} press */
 function showRecordedOnFirstLook(press) {
     const button = all('#first-look [data-press]').find(one => isPressOf(one, press));
     const isUndone = !!button && button.dataset.undo === press.source;
-    const group = button?.parentElement;
-    for (const other of group?.querySelectorAll(':not([data-several]) > [aria-pressed]') ?? []) other.ariaPressed = 'false';
-    if (button?.hasAttribute('aria-pressed')) button.ariaPressed = `${!isUndone}`;
-    group?.toggleAttribute('data-outdated', true);
+    if (button) showChoice(button, !isUndone);
 
     const sentence = `${press.name} is ${isUndone ? 'taken back' : 'recorded'}.`;
     dispatchEvent(new CustomEvent('recorded', { detail: sentence }));
 }
 
-/** A waiting press marks its button, unless a later press undoes it. @param {HTMLElement} button */
+/** A button is pending if its last waiting press would change what the page shows. @param {HTMLElement} button */
 function markIfPending(button) {
     const isChosen = button.ariaPressed === 'true';
     const isPending = waitingPressFor(button)?.source === nextCommand(button, isChosen);
@@ -115,7 +134,10 @@ function checkWaitingPresses() {
 
     showPending();
     reportStranded();
-    if (!waiting.every(isLate)) reloadIfStartFailed();
+
+    // A page whose circuit failed to start is reloaded, but only for a press that is still worth sending.
+    const isAnyWorthSending = waiting.some(press => !isLate(press));
+    if (isAnyWorthSending) reloadIfStartFailed();
 }
 
 function updatePage() {

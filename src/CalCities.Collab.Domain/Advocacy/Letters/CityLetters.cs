@@ -49,7 +49,7 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
     /// <summary>What stands against any letter now, to whomever.</summary>
     public Refusal? ValidateAny(BillFact bill, PositionFact? league) => Held(league) switch
     {
-        _ when bill.HasEnded => bill.ValidateOldNumber() ?? LetterRefusals.HasEnded,
+        _ when bill.HasEnded => bill.ValidateNotRenumbered() ?? LetterRefusals.HasEnded,
         null => LetterRefusals.NothingInForce,
         { OnBallot.Length: > 0 } => LetterRefusals.OnBallot,
         { IsDeclined: true } => LetterRefusals.Declined,

@@ -6,7 +6,8 @@ internal static class ChoiceRules
     private const string OwnStance = "stance";
 
     /// <summary>What becomes of a press that the other rules have accepted.</summary>
-    public static Decision<ThreadEvent> InOrder(ThreadBook book, ThreadCommand command, Actor.Person by, Decision<ThreadEvent> accepted)
+    public static Decision<ThreadEvent> RefuseIfSuperseded(
+        ThreadBook book, ThreadCommand command, Actor.Person by, Decision<ThreadEvent> accepted)
     {
         if (SubjectOf(command) is not { } subject)
             return accepted;
@@ -15,7 +16,7 @@ internal static class ChoiceRules
         return HistoryOf(book, KeyOf(by.Member, subject)).IsInDoubt(command.Knew, by) ? ThreadRefusals.ChoiceStands : accepted;
     }
 
-    public static ThreadBook After(ThreadBook book, Recorded<ThreadEvent> recorded)
+    public static ThreadBook RememberChoice(ThreadBook book, Recorded<ThreadEvent> recorded)
     {
         if (SubjectOf(recorded.Event) is not { } subject)
             return book;

@@ -41,14 +41,14 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
 
     public ImmutableArray<StrawPoll> Polls { get; init; } = [];
 
-    public StanceStatements Statements { get; init; } = StanceStatements.None;
+    public StanceStatements Stances { get; init; } = StanceStatements.None;
 
     public ImmutableArray<Submission> Submissions { get; init; } = [];
 
     public MemberId OpenedBy { get; init; }
 
     /// <summary>It was limited to its group, and nothing has happened in it since.</summary>
-    public bool MayWiden { get; init; }
+    public bool MayUndoGroupOnly { get; init; }
 
     public WithholdingState Withholding { get; init; } = WithholdingState.None;
 
@@ -61,7 +61,7 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
     public ImmutableArray<AnswerRequest> Requests { get; init; } = [];
 
     /// <summary>How many motions had been proposed when its bill last changed.</summary>
-    public int ProposalsBeforeBill { get; init; }
+    public int ProposalCountWhenBillChanged { get; init; }
 
     /// <summary>The bill that it had before its present one.</summary>
     public BillId? EarlierBill { get; init; }
@@ -97,10 +97,10 @@ public sealed record Entry(
     public bool IsAnnounced { get; init; }
 
     /// <summary>The hashes of all files that it came with.</summary>
-    public ImmutableArray<string> AllAttachments { get; init; } = [];
+    public ImmutableArray<string> AttachmentsEver { get; init; } = [];
 
     /// <summary>Who agreed with an earlier text, and has not taken that back.</summary>
-    public ImmutableHashSet<string> AgreedEarlier { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
+    public ImmutableHashSet<string> AgreedBeforeEdit { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 }
 
 public enum PostState

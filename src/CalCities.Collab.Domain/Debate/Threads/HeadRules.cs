@@ -22,7 +22,7 @@ internal static class HeadRules
             return refusal;
         if (c.Readers == book.About.Readers)
             return Decision<ThreadEvent>.Accept();
-        if (c.Readers != Readers.GroupOnly && !(c.Readers == Readers.AllMembers && book.MayWiden))
+        if (c.Readers != Readers.GroupOnly && !(c.Readers == Readers.AllMembers && book.MayUndoGroupOnly))
             return ThreadRefusals.StaysInGroup;
         return new ThreadEvent.ReadersSet(ThreadDecider.BylineOf(book, by), c.Readers);
     }

@@ -13,7 +13,7 @@ internal static class OpeningRules
         if (!ThreadRights.MayWrite(by.Profile, c.Group))
             return ThreadRefusals.NoSeat;
         var bill = c.Bill is { } id ? context.GetFact<BillFact>(id.Stream) : null;
-        if (bill?.ValidateOldNumber() is { } renumbered)
+        if (bill?.ValidateNotRenumbered() is { } renumbered)
             return renumbered;
         if (c.Bill is not null && bill is null)
             return ThreadRefusals.NoSuchBill;
@@ -41,11 +41,11 @@ internal static class OpeningRules
     public static Decision<ThreadEvent> Close(DiscussionThread state, ThreadCommand.Close c, Actor.Person by)
     {
         var closed = state as DiscussionThread.Closed;
-        var statesOutcome = c.Outcome is not null;
+        var hasOutcome = c.Outcome is not null;
         var outcome = PlainText.Line(c.Outcome);
         if (outcome.Length > ThreadDecider.MaxOutcomeLength)
             return ThreadRefusals.OutcomeTooLong;
-        if (statesOutcome && closed is not null && Edits.WouldOverwrite(c.Replaces, closed.Outcome, outcome))
+        if (hasOutcome && closed is not null && Edits.WouldOverwrite(c.Replaces, closed.Outcome, outcome))
             return Edits.SavedMeanwhile;
 
         var byline = ThreadDecider.BylineOf(ThreadDecider.BookOf(state), by);
@@ -53,7 +53,7 @@ internal static class OpeningRules
         ImmutableArray<ThreadEvent> events = [];
         if (closed is null)
             events = events.Add(new ThreadEvent.Closed(byline));
-        if (statesOutcome && outcome != earlierOutcome)
+        if (hasOutcome && outcome != earlierOutcome)
             events = events.Add(new ThreadEvent.OutcomeStated(byline, outcome));
         return Decision<ThreadEvent>.Accept(events);
     }

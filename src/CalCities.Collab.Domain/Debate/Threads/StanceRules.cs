@@ -5,7 +5,7 @@ internal static class StanceRules
 {
     public static Decision<ThreadEvent> SetStance(ThreadBook book, ThreadCommand.SetStance c, Actor.Person by)
     {
-        var refusal = ValidateRight(book, by) ?? ValidateSide(book, c.Stance, by);
+        var refusal = ValidateMayTakeStance(book, by) ?? ValidateSide(book, c.Stance, by);
         if (refusal is not null)
             return refusal;
         return new ThreadEvent.StanceSet(ThreadDecider.BylineOf(book, by), c.Stance);
@@ -38,19 +38,19 @@ internal static class StanceRules
     {
         if (book[c.Id] is not { } post)
             return ThreadRefusals.NoSuchPost;
-        var hasAgreed = post.Agreed.Contains(by.Member.Value) || post.AgreedEarlier.Contains(by.Member.Value);
+        var hasAgreed = post.Agreed.Contains(by.Member.Value) || post.AgreedBeforeEdit.Contains(by.Member.Value);
         if (!hasAgreed)
             return Decision<ThreadEvent>.Accept();
         return new ThreadEvent.AgreementTakenBack(c.Id);
     }
 
-    public static Refusal? ValidateRight(ThreadBook book, Actor.Person by) =>
+    public static Refusal? ValidateMayTakeStance(ThreadBook book, Actor.Person by) =>
         ThreadRights.TakeStance.Validate(by.Profile.To(book.About.Group));
 
     public static Refusal? ValidateSide(ThreadBook book, Stance stance, Actor.Person by) => stance switch
     {
         Stance.None => null,
-        Stance.For or Stance.IfAmended or Stance.Against => ValidateRight(book, by),
+        Stance.For or Stance.IfAmended or Stance.Against => ValidateMayTakeStance(book, by),
         _ => ThreadRefusals.NotASide,
     };
 }

@@ -39,6 +39,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, DecisionContext context)
     {
+        // The hub itself sends this one, when the thread's ballot measure gets another number.
         if (command is ThreadCommand.FollowMeasure follow)
             return RepairRules.FollowMeasure(state, follow, context);
         if (context.Actor is not Actor.Person by)
@@ -53,15 +54,16 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var takesBackAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
         if (!decision.Events.IsEmpty && !takesBackAnswer)
         {
-            var refusal = RecusedWriters.Validate(state, command, by, context) ?? NamingRules.Validate(state, command, by, context);
+            var refusal = RecusedWriters.Validate(state, command, by, context)
+                ?? HiddenMembershipRules.Validate(state, command, by, context);
             if (refusal is not null)
                 return refusal;
         }
 
-        // A press in a browser can arrive after a later press, which it must not undo. Only a press says what its page knew.
+        // A press in a browser can arrive after a later press, which it must not undo. The hub sets Knew only on presses.
         var isPress = command.Knew is not null;
         if (isPress && state is not DiscussionThread.Unopened)
-            return ChoiceRules.InOrder(BookOf(state), command, by, decision);
+            return ChoiceRules.RefuseIfSuperseded(BookOf(state), command, by, decision);
         return decision;
     }
 

@@ -37,10 +37,12 @@ internal static class ThreadFold
         if (CountsAsWriting(happened))
             book = book with { Writers = book.Writers.Add(by.Value) };
 
-        // Limiting a thread to its group can be undone only until something other than a new title happens in it.
-        if (book.MayWiden && happened is not ThreadEvent.Retitled)
-            book = book with { MayWiden = false };
-        book = ChoiceRules.After(book, recorded);
+        // A thread that was just made group-only can be opened to all again. Any later event but a new title ends that.
+        if (book.MayUndoGroupOnly && happened is not ThreadEvent.Retitled)
+            book = book with { MayUndoGroupOnly = false };
+
+        // A member's latest choices are remembered, so that a press which arrives late can be recognized.
+        book = ChoiceRules.RememberChoice(book, recorded);
         book = WithStanceAfter(book, happened, by);
         return happened switch
         {
@@ -51,8 +53,7 @@ internal static class ThreadFold
             ThreadEvent.Unhidden e => book.With(e.Post, post => post with { State = PostState.Standing }),
             ThreadEvent.Announced e => book.With(e.Post, post => post with { IsAnnounced = true }),
             ThreadEvent.Agreed e => book.With(e.Post, post => post with { Agreed = post.Agreed.Add(by.Value) }),
-            ThreadEvent.AgreementTakenBack e => book.With(e.Post,
-                post => post with { Agreed = post.Agreed.Remove(by.Value), AgreedEarlier = post.AgreedEarlier.Remove(by.Value) }),
+            ThreadEvent.AgreementTakenBack e => book.With(e.Post, post => WithoutAgreementOf(by, post)),
             ThreadEvent.AnswerMarked e => book.With(e.Question, post => post with { Answer = e.Answer }),
             ThreadEvent.AttachmentRemoved e =>
                 book.With(e.Post, post => post with { Attachments = post.Attachments.Remove(e.Hash, StringComparer.Ordinal) }),
@@ -62,11 +63,11 @@ internal static class ThreadFold
 
             ThreadEvent.Retitled e => book with { About = book.About with { Title = e.Title } },
             ThreadEvent.ReadersSet { Readers: var to } =>
-                book with { About = book.About with { Readers = to }, MayWiden = to == Readers.GroupOnly },
+                book with { About = book.About with { Readers = to }, MayUndoGroupOnly = to == Readers.GroupOnly },
             ThreadEvent.BillSet e => book with
             {
                 About = book.About with { Bill = e.Bill },
-                ProposalsBeforeBill = book.Proposals.Length,
+                ProposalCountWhenBillChanged = book.Proposals.Length,
                 EarlierBill = e.Before,
             },
             ThreadEvent.Moved e => book with { About = book.About with { Group = e.Group } },
@@ -93,7 +94,7 @@ internal static class ThreadFold
     /// <summary>A member's stance follows their posts, and a changed stance can end their conditions in straw polls.</summary>
     private static ThreadBook WithStanceAfter(ThreadBook book, ThreadEvent happened, MemberId by)
     {
-        var before = book.Statements;
+        var before = book.Stances;
         var member = happened switch
         {
             ThreadEvent.Edited e => book.Posts[e.Post.Value].Author,
@@ -103,7 +104,7 @@ internal static class ThreadFold
         var after = happened switch
         {
             ThreadEvent.Posted e => before.With(member, new MemberStance(e.Stance, e.By, e.Post)),
-            ThreadEvent.Edited e => StatementsAfterEdit(before, book.Posts[e.Post.Value], e.Stance),
+            ThreadEvent.Edited e => StancesAfterEdit(before, book.Posts[e.Post.Value], e.Stance),
             ThreadEvent.Withdrawn e => before.WithoutPost(member, e.Post),
             ThreadEvent.StanceSet { Stance: Stance.None } => before.Without(member),
             ThreadEvent.StanceSet e => before.With(member, new MemberStance(e.Stance, e.By, Post: null)),
@@ -111,10 +112,12 @@ internal static class ThreadFold
         };
         if (ReferenceEquals(after, before))
             return book;
-        return book with { Statements = after, Polls = after.LapseConditions(before, member, book.Polls) };
+
+        var pollsWithoutLapsedConditions = after.LapseConditions(before, member, book.Polls);
+        return book with { Stances = after, Polls = pollsWithoutLapsedConditions };
     }
 
-    private static StanceStatements StatementsAfterEdit(StanceStatements before, Entry post, Stance? editedStance)
+    private static StanceStatements StancesAfterEdit(StanceStatements before, Entry post, Stance? editedStance)
     {
         if (editedStance is not { } stance || stance == post.MarkedStance.Stance)
             return before;
@@ -132,7 +135,7 @@ internal static class ThreadFold
             IsQuestion = e.Stance == Stance.Question,
             MarkedStance = new MemberStance(e.Stance, e.By, e.Post),
             Attachments = hashes,
-            AllAttachments = hashes,
+            AttachmentsEver = hashes,
         };
         return book with { Posts = book.Posts.Add(e.Post.Value, post) };
     }
@@ -143,7 +146,13 @@ internal static class ThreadFold
         Mentions = e.Mentions,
         MarkedStance = post.MarkedStance with { Stance = e.Stance ?? post.MarkedStance.Stance },
         Agreed = NoIds,
-        AgreedEarlier = post.AgreedEarlier.Union(post.Agreed),
+        AgreedBeforeEdit = post.AgreedBeforeEdit.Union(post.Agreed),
+    };
+
+    private static Entry WithoutAgreementOf(MemberId member, Entry post) => post with
+    {
+        Agreed = post.Agreed.Remove(member.Value),
+        AgreedBeforeEdit = post.AgreedBeforeEdit.Remove(member.Value),
     };
 
     private static ThreadBook With(this ThreadBook book, PostId id, Func<Entry, Entry> change) =>

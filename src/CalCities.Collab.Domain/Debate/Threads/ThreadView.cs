@@ -18,7 +18,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     public long Version { get; private init; }
 
     /// <summary>The version of the last event that was not a new post, an agreement or a stance.</summary>
-    public long LastOtherChange { get; private init; }
+    public long LastNonPostVersion { get; private init; }
 
     /// <summary>Null before the thread is opened.</summary>
     public ThreadHead? Head { get; private init; }
@@ -41,7 +41,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     public ImmutableArray<Recorded<ThreadEvent>> Repairs { get; private init; } = [];
 
     /// <summary>Each motion and poll in their order, with the last post before it.</summary>
-    public ImmutableArray<(GroupQuestion Question, PostId? After, DateTimeOffset At)> Questions { get; private init; } = [];
+    public ImmutableArray<(GroupQuestion Question, PostId? After, DateTimeOffset At)> Cards { get; private init; } = [];
 
     public ImmutableArray<AnswerRequest> Requests { get; private init; } = [];
 
@@ -158,9 +158,9 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         return next with
         {
             Version = recorded.Version,
-            LastOtherChange = isRoutine ? view.LastOtherChange : recorded.Version,
+            LastNonPostVersion = isRoutine ? view.LastNonPostVersion : recorded.Version,
             Speakers = recorded.Event.SpeaksToOthers() ? view.Speakers.Add(Author(recorded)) : view.Speakers,
-            Questions = view.QuestionsAfter(recorded),
+            Cards = view.CardsAfter(recorded),
         };
     }
 
@@ -262,11 +262,11 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     private ThreadView Repaired(Recorded<ThreadEvent> recorded, ThreadHead head) =>
         this with { Head = head, Repairs = Repairs.Add(recorded) };
 
-    private ImmutableArray<(GroupQuestion, PostId?, DateTimeOffset)> QuestionsAfter(Recorded<ThreadEvent> recorded) => recorded.Event switch
+    private ImmutableArray<(GroupQuestion, PostId?, DateTimeOffset)> CardsAfter(Recorded<ThreadEvent> recorded) => recorded.Event switch
     {
-        ThreadEvent.Proposed e => Questions.Add((GroupQuestion.Motion(e.Proposal), Posts.LastOrDefault()?.Id, recorded.Time)),
-        ThreadEvent.PollOpened e => Questions.Add((GroupQuestion.Poll(e.Poll), Posts.LastOrDefault()?.Id, recorded.Time)),
-        _ => Questions,
+        ThreadEvent.Proposed e => Cards.Add((GroupQuestion.Motion(e.Proposal), Posts.LastOrDefault()?.Id, recorded.Time)),
+        ThreadEvent.PollOpened e => Cards.Add((GroupQuestion.Poll(e.Poll), Posts.LastOrDefault()?.Id, recorded.Time)),
+        _ => Cards,
     };
 
     private static ThreadView AnswerMarked(ThreadView view, ThreadEvent.AnswerMarked e)

@@ -10,6 +10,7 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal static class MeetingFold
 {
+    /// <param name="parts">The parts that the event changes, from <see cref="MeetingParts.ChangedBy"/>.</param>
     public static Meeting After(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
     {
         if (parts.HasFlag(Parts.Agenda))
@@ -95,6 +96,8 @@ internal static class MeetingFold
         (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(AgendaFold.Scheduled(e)),
         (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new Roll(), e),
         (Meeting.Sitting(var plan, var session), MeetingEvent.RollOpened e) => Opened(plan, session.Roll, e),
+
+        // A roll that was opened by mistake can be closed again, and the meeting is then only planned.
         (Meeting.Sitting(var plan, _), MeetingEvent.RollClosed) => new Meeting.Planned(plan),
         (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded) =>
             new Meeting.Adjourned(plan, session),

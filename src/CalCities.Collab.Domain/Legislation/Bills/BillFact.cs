@@ -26,7 +26,7 @@ public sealed record BillFact(string Number, string Subject) : Fact
     public string? OutsideName { get; init; }
 
     /// <summary>Why nothing new can start under this number; null if it can.</summary>
-    public Refusal? ValidateOldNumber() => Successor is { } successor ? BillRefusals.Renumbered(successor) : null;
+    public Refusal? ValidateNotRenumbered() => Successor is { } successor ? BillRefusals.Renumbered(successor) : null;
 }
 
 /// <param name="Holder">The code of the committee or floor that has the bill; empty for the Governor, and null between steps.</param>

@@ -17,7 +17,7 @@ internal sealed class PositionRules(PositionView state, BillFact bill, Actor.Per
 
     public Decision<PositionEvent> Decide(PositionCommand command)
     {
-        if (command is not PositionCommand.TakeBackEntry && bill.ValidateOldNumber() is { } renumbered)
+        if (command is not PositionCommand.TakeBackEntry && bill.ValidateNotRenumbered() is { } renumbered)
             return renumbered;
         return command switch
         {

@@ -19,6 +19,6 @@ internal sealed class FinalMinutesWriter(IEventStore store, Kinds kinds, IMember
                 names[member] = name;
         }
 
-        return await delivery.Execute(new WrittenMinutes(RuleFailedException.Guard(() => ActionMinutes.DocumentOf(view, names))));
+        return await delivery.Execute(new WrittenMinutes(RuleFailedException.WrapFailures(() => ActionMinutes.DocumentOf(view, names))));
     }
 }

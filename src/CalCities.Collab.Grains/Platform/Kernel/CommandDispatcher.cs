@@ -81,7 +81,7 @@ internal sealed class CommandDispatcher(
         IdentifySender identify, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
         where TCommand : class, ICommand
     {
-        var isWellFormed = to.IsWellFormed() && RuleFailedException.Guard(() => HasValidNeeds(command, to));
+        var isWellFormed = to.IsWellFormed() && RuleFailedException.WrapFailures(() => HasValidNeeds(command, to));
         if (!isWellFormed)
             return new Outcome.Refused(KernelRefusals.UnknownCommand);
 
@@ -107,7 +107,7 @@ internal sealed class CommandDispatcher(
                 if (actor is null)
                     return new Outcome.Refused(sender.Refusal!);
 
-                // A recorded command is delivered even when the disk is full, because answering a repeat writes nothing.
+                // A command that is already in the log is delivered even when the disk is full, because answering a repeat writes nothing.
                 var idInLog = id.Of(actor);
                 var canDeliver = !disk.IsFull || await IsRecorded(to, idInLog);
                 if (canDeliver)

@@ -12,7 +12,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         where TCommand : class, ICommand
     {
         // A command's "needs" are the streams whose facts its decider reads. They are read in up to three rounds.
-        // First comes the target's own fact, if it names further streams. A thread's names its group, for example.
+        // First comes the target's own fact, if it names further streams. A thread's fact names its group, for example.
         var needsTarget = command.NeedsParents || command.ShowsSendersName;
         var target = needsTarget ? await grains.GetFact(to) : null;
 
@@ -43,6 +43,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
             return decidersAnswer ?? new Outcome.Refused(refusal);
         }
 
+        // A check does slow work, such as verifying a secret ballot's proofs, and then delivers the command itself.
         var check = checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(candidate => candidate.Takes(command));
         if (check is not null)
             return await check.Deliver(delivery);

@@ -35,7 +35,7 @@ internal sealed class DeadlineLine<TRule, TEvent, TCommand> : DeadlineLine
     {
         if (recorded.Event is not TEvent happened)
             return [];
-        return RuleFailedException.Guard(() => TRule.When(recorded.With(happened))
+        return RuleFailedException.WrapFailures(() => TRule.When(recorded.With(happened))
             .Select((deadline, part) => new DueChange(deadline.Key, deadline.At, RowOf(deadline, part)))
             .ToImmutableArray());
 
@@ -44,7 +44,7 @@ internal sealed class DeadlineLine<TRule, TEvent, TCommand> : DeadlineLine
             recorded.Actor.Member?.Value);
     }
 
-    public override Step Read(Due due, Kinds kinds) => RuleFailedException.Guard(() => Step.Of(
+    public override Step Read(Due due, Kinds kinds) => RuleFailedException.WrapFailures(() => Step.Of(
         new Actor.Policy(Name, due.Member is null ? null : new MemberId(due.Member)), due.Position, due.Part,
         new PolicyCommand<TCommand>(StreamId.Parse(due.Stream), kinds.Read<TCommand>(due.Kind, due.Body))));
 }

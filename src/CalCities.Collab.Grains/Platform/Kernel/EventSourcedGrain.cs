@@ -74,7 +74,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
             return new Outcome.Unknown();
 
         // A repeated id gets the answer of its first command, and is not decided again.
-        var fingerprint = RuleFailedException.Guard(() => log.Kinds.Fingerprint(command));
+        var fingerprint = RuleFailedException.WrapFailures(() => log.Kinds.Fingerprint(command));
         if (acceptedCommands.TryGetValue(id, out var earlier))
             return await queuedEventsCommitted ? AnswerRepeat(earlier, fingerprint) : new Outcome.Unknown();
 
@@ -138,7 +138,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
     public Task<KnownFact> GetFact()
     {
-        var fact = RuleFailedException.Guard(() => TDecider.GetFact(committedState));
+        var fact = RuleFailedException.WrapFailures(() => TDecider.GetFact(committedState));
         return Task.FromResult(new KnownFact(stream, committedVersion, fact));
     }
 
@@ -176,7 +176,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     private Decision<TEvent> Decide(TCommand command, DecisionContext context)
     {
         using var span = Tracing.StartInGrain("decide", stream);
-        return RuleFailedException.Guard(() => TDecider.Decide(tentativeState, command, context));
+        return RuleFailedException.WrapFailures(() => TDecider.Decide(tentativeState, command, context));
     }
 
     /// <summary>Folds a command's events into the tentative state, and queues them for the next append.</summary>
@@ -210,7 +210,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     }
 
     /// <summary>Only a command's first event is stored with the command's fingerprint.</summary>
-    private NewEvent Serialize(Recorded<TEvent> recorded, byte[] fingerprint) => RuleFailedException.Guard(() => new NewEvent(
+    private NewEvent Serialize(Recorded<TEvent> recorded, byte[] fingerprint) => RuleFailedException.WrapFailures(() => new NewEvent(
         Kind: log.Kinds.NameOf(recorded.Event),
         Body: Kinds.Write(recorded.Event),
         recorded.Command,
@@ -313,7 +313,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     }
 
     private static TState Fold(TState state, Recorded<TEvent> recorded) =>
-        RuleFailedException.Guard(() => TDecider.Fold(state, recorded));
+        RuleFailedException.WrapFailures(() => TDecider.Fold(state, recorded));
 
     /// <summary>An event waits for its append in two forms: the one that is folded, and the row that is stored.</summary>
     private readonly record struct QueuedEvent(Recorded<TEvent> Recorded, NewEvent Row);

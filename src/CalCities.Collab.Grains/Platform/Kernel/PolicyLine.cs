@@ -31,7 +31,7 @@ internal sealed class PolicyLine<TPolicy, TEvent, TCommand> : PolicyLine
         if (recorded.Event is not TEvent happened)
             return [];
         var actor = new Actor.Policy(Name, recorded.Actor.Member);
-        return RuleFailedException.Guard(() => TPolicy.When(recorded.With(happened))
+        return RuleFailedException.WrapFailures(() => TPolicy.When(recorded.With(happened))
             .Select((command, part) => Step.Of(actor, recorded.Position, part, command) with { Cause = recorded })
             .ToImmutableArray());
     }

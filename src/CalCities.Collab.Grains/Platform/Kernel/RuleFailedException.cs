@@ -8,7 +8,7 @@ namespace CalCities.Collab.Kernel;
 internal sealed class RuleFailedException(string message, Exception innerException) : Exception(message, innerException)
 {
     /// <summary>Runs code that does no I/O, and wraps whatever it throws.</summary>
-    public static T Guard<T>(Func<T> pureCode)
+    public static T WrapFailures<T>(Func<T> pureCode)
     {
         try
         {

@@ -3,7 +3,7 @@ using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads.Layouts;
 
-/// <summary>A discussion as one reader's page has it at one rendering. The layouts and their parts draw from this alone.</summary>
+/// <summary>Everything that one render of a discussion needs. The layouts and their parts draw from this alone.</summary>
 public sealed class ShownDiscussion
 {
     internal ShownDiscussion(DiscussionModel model, Debater debater, IDiscussionActions actions)
@@ -14,14 +14,17 @@ public sealed class ShownDiscussion
     }
 
     internal DiscussionModel Model { get; }
+
+    /// <summary>The reader, and her way to send a command to the thread.</summary>
     internal Debater Debater { get; }
+
     internal IDiscussionActions Actions { get; }
 
     internal LiveState State { get; init; }
     internal WhoIsHere Here { get; init; } = WhoIsHere.OnlyTheReader;
 
-    /// <summary>The rows that only this page can draw. All others go out as shared HTML.</summary>
-    internal IEnumerable<SharedPost> BlazorRows { get; init; } = [];
+    /// <summary>The rows that don't go out as shared HTML: those with a form or a live part, and all of a prerendered page's.</summary>
+    internal IEnumerable<SharedPost> RowsInMarkup { get; init; } = [];
 
     /// <summary>The id of the channel that carries the shared rows. Null without a circuit.</summary>
     internal string? RowChannel { get; init; }

@@ -8,7 +8,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
     private static readonly Memo<ImmutableList<PostView>, PostView[]> Questions = new();
 
     /// <summary>What happened after each post; null while nothing has.</summary>
-    public ILookup<PostId, ThreadLine>? Lines { get; init; }
+    public ILookup<PostId, PostInsert>? Inserts { get; init; }
 
     /// <summary>The form that is open below a post.</summary>
     public (PostId Post, RowForm Kind)? Form { get; init; }
@@ -53,7 +53,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
         IsMine = shared.Post.Author == Me,
         MayGiveFloor = GivesFloor && shared.Post.Author != Me && shared.Post.By.Duty is not (Duty.Staff or Duty.Clerk),
         Agrees = shared.Agrees(Me),
-        AgreedEarlier = shared.AgreedEarlier(Me),
+        AgreedBeforeEdit = shared.AgreedBeforeEdit(Me),
         IsFirstUnread = shared.Post.Id == FirstUnread,
         MayMarkAsAnswer = shared.Around.OpenQuestion is { } asked && MayMarkAnswerFor(asked.Author),
         FollowsQuestion = shared.Post.Number > FirstQuestion,
@@ -64,7 +64,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
     /// <summary>Whether only this page can draw a row: it has a form, a live part, or lines that others may not see.</summary>
     public bool IsDrawnByBlazor(SharedPost shared) =>
         shared.HasLivePart || (!shared.Post.Attachments.IsEmpty && shared.Post.Author == Me)
-        || HasSomethingBelow(shared) || Lines?.Contains(shared.Post.Id) == true;
+        || HasSomethingBelow(shared) || Inserts?.Contains(shared.Post.Id) == true;
 
     public bool HasSomethingBelow(SharedPost shared) =>
         shared.Post.Id == Form?.Post || (!Refusals.IsEmpty && Refusals.ContainsKey(shared.Anchor));
@@ -89,7 +89,7 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
 {
     public bool IsMine { get; init; }
     public bool Agrees { get; init; }
-    public bool AgreedEarlier { get; init; }
+    public bool AgreedBeforeEdit { get; init; }
     public bool IsFirstUnread { get; init; }
     public bool MayMarkAsAnswer { get; init; }
     public bool FollowsQuestion { get; init; }

@@ -10,14 +10,14 @@ public sealed class SharedPost
 {
     private static readonly Memo<(ThreadId Thread, PostView Post, PostSurroundings Around), SharedPost> Known = new(1);
 
-    private readonly HashSet<MemberId> agreeing, agreedEarlier;
+    private readonly HashSet<MemberId> agreeing, agreedBeforeEdit;
     private ImmutableDictionary<RowLook, SharedHtml> rows = [];
 
     private SharedPost(ThreadId thread, PostView post, PostSurroundings around)
     {
         (Thread, Post, Around) = (thread, post, around);
         agreeing = [.. post.Agreements.Select(agreement => agreement.Member)];
-        agreedEarlier = [.. post.EarlierAgreements.Select(agreement => agreement.Member)];
+        agreedBeforeEdit = [.. post.EarlierAgreements.Select(agreement => agreement.Member)];
         CitesParagraphs = post.Text is { } text && ParagraphAddress.IsIn(text.Body);
     }
 
@@ -38,7 +38,7 @@ public sealed class SharedPost
 
     public bool Agrees(MemberId member) => agreeing.Contains(member);
 
-    public bool AgreedEarlier(MemberId member) => agreedEarlier.Contains(member);
+    public bool AgreedBeforeEdit(MemberId member) => agreedBeforeEdit.Contains(member);
 
     /// <summary>Not for a row that Blazor draws.</summary>
     public SharedHtml Html(RowLook look) =>

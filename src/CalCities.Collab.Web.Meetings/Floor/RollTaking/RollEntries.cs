@@ -9,7 +9,7 @@ internal sealed record RefusedEntry(int Vote, MemberId Seat, string Words, strin
 /// <summary>What came of the entries that were made on this page during roll calls. <see cref="CallingRoll"/> shows it.</summary>
 public sealed class RollEntries
 {
-    private readonly Dictionary<(int Vote, MemberId Seat), string?> lastAnswered = [];
+    private readonly Dictionary<(int Vote, MemberId Seat), string?> lastPressIds = [];
     private readonly Dictionary<(int Vote, MemberId Seat), Choice?> enteredChoices = [];
     private readonly List<RefusedEntry> refused = [];
     private int calledVote;
@@ -17,14 +17,17 @@ public sealed class RollEntries
     /// <summary>A refusal outlasts its vote, so that the clerk sees an entry that arrived after the close.</summary>
     internal IReadOnlyList<RefusedEntry> Refused => refused;
 
-    /// <summary>Notes what came of a press. Any but an entry on the roll is ignored.</summary>
+    /// <summary>Notes what came of a press. Only entries on the roll are noted.</summary>
     public void Note(AnsweredPress answered)
     {
-        if (Describe(answered.Command) is not var (vote, seat, words))
+        if (Describe(answered.Command) is not { } entry)
             return;
 
-        lastAnswered[(vote, seat)] = answered.Press.Id;
+        var (vote, seat, words) = entry;
+        lastPressIds[(vote, seat)] = answered.Press.Id;
         refused.RemoveAll(earlier => earlier.Vote == vote && earlier.Seat == seat);
+
+        // Any recorded entry but a ballot clears the choice.
         if (answered.Refusal is null)
             enteredChoices[(vote, seat)] = (answered.Command as MeetingCommand.EnterBallot)?.Choice;
         else if (answered.Refusal != PressRefusals.NothingToUndo)
@@ -54,7 +57,7 @@ public sealed class RollEntries
     {
         var key = (vote, seat.Holder);
         var row = CallRow.Of(room, seat, isAwaited, enteredChoices.GetValueOrDefault(key));
-        row = row with { Answered = lastAnswered.GetValueOrDefault(key) };
+        row = row with { Answered = lastPressIds.GetValueOrDefault(key) };
 
         var missed = refused.Find(entry => entry.Vote == vote && entry.Seat == seat.Holder);
         return missed is null ? row : row with { IsRefused = true, Note = $"{missed.Words} not recorded" };

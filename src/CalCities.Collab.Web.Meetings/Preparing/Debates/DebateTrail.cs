@@ -37,8 +37,8 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
 
         var position = await reading.Position(head.Bill);
         var steps = OutcomeSteps.WithoutRepeats(OutcomeSteps.Of(thread, meetings, position));
-        ImmutableArray<ThreadLine> results =
-            [.. steps.Select(step => new ThreadLine(step.At, $"{step.Heading} {step.Words} ({step.Source})", step.Address))];
+        ImmutableArray<PostInsert> results =
+            [.. steps.Select(step => new PostInsert(step.At, $"{step.Heading} {step.Words} ({step.Source})", step.Address))];
         ImmutableArray<MotionPlace> places = [.. motions.Select(motion => MotionPlaces.InPrivate(motion.Sent))];
         if (motions.Count > 0 && !isKept)
         {
@@ -60,7 +60,7 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
         select motion.Number;
 
     /// <summary>The next meeting of the thread's group or the Board that has its subject on the agenda and hasn't dealt with it.</summary>
-    private static ThreadLine? Upcoming(ThreadView thread, List<MeetingView> meetings) =>
+    private static PostInsert? Upcoming(ThreadView thread, List<MeetingView> meetings) =>
         (from meeting in meetings
          where meeting is { Plan: not null, State: not (Meeting.Adjourned or Meeting.Cancelled) }
          let plan = meeting.Plan!
@@ -68,10 +68,10 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
          where OutcomeSteps.ItemsOf(thread, plan, meetings)
              .Any(item => plan.Items.Contains(item) && (meeting.Session is not { } session || !ItemResults.IsSettled(plan, session, item)))
          orderby plan.Starts
-         select new ThreadLine(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",
+         select new PostInsert(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",
              $"/meetings/{meeting.Meeting}")).FirstOrDefault();
 
-    private static ThreadLine? Headline(ThreadId thread, ImmutableArray<OutcomeStep> steps, ThreadLine? upcoming)
+    private static PostInsert? Headline(ThreadId thread, ImmutableArray<OutcomeStep> steps, PostInsert? upcoming)
     {
         var leading = OutcomeSteps.Headline(steps).ToList();
         if (leading.Count == 0 || (upcoming is not null && !leading[0].IsAdopted))

@@ -14,7 +14,7 @@ public static class BuggySeating
     {
         public override string Name => "buggy-seating";
 
-        public override ImmutableArray<Step> Follow(Recorded<object> recorded) => RuleFailedException.Guard<ImmutableArray<Step>>(
+        public override ImmutableArray<Step> Follow(Recorded<object> recorded) => RuleFailedException.WrapFailures<ImmutableArray<Step>>(
             () => recorded.Event is GroupEvent.SeatFilled ? throw new InvalidOperationException(Secret) : []);
     }
 }

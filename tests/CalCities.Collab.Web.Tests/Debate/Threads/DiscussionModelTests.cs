@@ -33,7 +33,7 @@ public sealed class DiscussionModelTests
         var model = new DiscussionModel(view, Me, Today, read == 0 ? Versions.None : Versions.UpTo(read + 1), isPage, 60);
 
         Assert.Equal(Enumerable.Range(first, last - first + 1), Numbers(model));
-        Assert.Equal((marked, 300 - read), (model.Reader.FirstUnread?.Value, model.Unread.Left));
+        Assert.Equal((marked, 300 - read), (model.RowState.FirstUnread?.Value, model.Unread.Left));
     }
 
     [Theory]
@@ -65,13 +65,13 @@ public sealed class DiscussionModelTests
         var model = Open(1);
         Write(1, "me", Stance.Question);
         model.Apply(Write(1), Me, Today);
-        Assert.Equal([false, false, true], model.Posts.All.Select(post => model.Reader.LookOf(post).FollowsQuestion));
-        Assert.Equal(RowRights.Write | RowRights.Propose, model.Reader.Rights);
+        Assert.Equal([false, false, true], model.Posts.All.Select(post => model.RowState.LookOf(post).FollowsQuestion));
+        Assert.Equal(RowRights.Write | RowRights.Propose, model.RowState.Rights);
 
         model.Apply(Record(new ThreadEvent.Closed(By)), Me, Today);
-        Assert.Equal(RowRights.Write, model.Reader.Rights);
+        Assert.Equal(RowRights.Write, model.RowState.Rights);
         model.Apply(view, new(Me.Member, Me.Profile with { Seats = [] }), Today);
-        Assert.Equal(RowRights.None, model.Reader.Rights);
+        Assert.Equal(RowRights.None, model.RowState.Rights);
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class DiscussionModelTests
         string? Sent(ThreadView now)
         {
             var announcement = model.Apply(now, Me, Today);
-            rows.Show(model.Posts, model.Reader, announcement);
+            rows.Show(model.Posts, model.RowState, announcement);
             if (!pipe.Reader.TryRead(out var read))
                 return null;
             var patch = JsonSerializer.Deserialize<HtmlPatch>(read.Buffer.Slice("data: ".Length).ToArray(), HtmlPatch.Json)!;

@@ -94,7 +94,7 @@ public sealed partial class DiscussionTests
         var page = await Show(chair);
 
         await Tap(page, ".menu", "Mark as unread");
-        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Read([2]));
+        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.MarkPostsRead([2]));
 
         var read = (await Desk(chair).ReadIn([Bins]))[Bins];
         Assert.Equal((true, false, true), (read.Contains(2), read.Contains(3), read.Contains(4)));

@@ -16,7 +16,7 @@ public sealed partial class DiscussionTests
         var page = await Show(chair, until: ".jumps a");
 
         await Choose(page, "New 2");
-        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Read([12]));
+        await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.MarkPostsRead([12]));
         Assert.Equal(Numbers(11, 12), Shown(page));
         Assert.Equal(["11", "12"], page.FindAll("li.post").Select(row => row.GetAttribute("data-row")));
         await Choose(page, "New 1");
@@ -70,20 +70,20 @@ public sealed partial class DiscussionTests
             other.FindAll("#post-q .actions > button, #post-reply .actions > button").Select(Words));
 
         var page = await Show(member);
-        string[] Marks() => [.. page.FindAll("li.post :is(.answered, .unanswered)").Select(Words)];
-        Assert.Equal(["Open"], Marks());
+        string[] ReadMarks() => [.. page.FindAll("li.post :is(.answered, .unanswered)").Select(Words)];
+        Assert.Equal(["Open"], ReadMarks());
         await Press(page, "Mark as the answer");
-        Assert.Equal(["Answered in #2", "The answer to #1"], Marks());
+        Assert.Equal(["Answered in #2", "The answer to #1"], ReadMarks());
         await Press(page, "Not the answer");
-        Assert.Equal(["Open"], Marks());
+        Assert.Equal(["Open"], ReadMarks());
 
         await Tap(page, "#post-later", "Answers a question");
         await page.InvokeAsync(() => page.Find("#question-choice").ChangeAsync(new() { Value = "q" }));
         await page.InvokeAsync(() => page.Find("#post-later form").SubmitAsync());
-        Assert.Equal(["Answered in #3", "The answer to #1"], Marks());
+        Assert.Equal(["Answered in #3", "The answer to #1"], ReadMarks());
         Assert.Empty(page.FindAll("#question-choice"));
         await Press(page, "Reopen the question");
-        Assert.Equal(["Open"], Marks());
+        Assert.Equal(["Open"], ReadMarks());
     }
 
     [Fact]

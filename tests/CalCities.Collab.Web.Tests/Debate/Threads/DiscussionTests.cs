@@ -106,9 +106,9 @@ public sealed partial class DiscussionTests(GrainHost hub) : BunitContext, IClas
         Assert.Single(page.FindAll(".unread-mark"));
         Assert.Equal("2 unread: go to the first", Words(page.Find(".jumps a")));
         var talk = page.FindComponent<Discussion>();
-        await page.InvokeAsync(() => talk.Instance.Read([3]));
+        await page.InvokeAsync(() => talk.Instance.MarkPostsRead([3]));
         Assert.Equal("1 unread: go to the first", Words(page.Find(".jumps a[data-post=p2]")));
-        await page.InvokeAsync(() => talk.Instance.Read([0, 4_000]));
+        await page.InvokeAsync(() => talk.Instance.MarkPostsRead([0, 4_000]));
         Assert.Equal([new(0, 2), new VersionRun(3, 4)], (await Desk(chair).ReadIn([Bins]))[Bins].Runs);
 
         await page.InvokeAsync(() => Button(page, "Mark all as read").ClickAsync(new()));

@@ -63,7 +63,7 @@ internal static class ProposalRules
             return Decision<ThreadEvent>.Accept();
         if (!proposal.MayBeRestoredBy(by.Member, ThreadRights.MayHide(by.Profile, book.About.Group)))
             return ProposalRefusals.WithdrawnByOther;
-        if (proposal.Words.Position is not null && proposal.Number <= book.ProposalsBeforeBill)
+        if (proposal.Words.Position is not null && proposal.Number <= book.ProposalCountWhenBillChanged)
             return RepairRefusals.MotionOfAnotherBill;
         return new ThreadEvent.ProposalRestored(c.Proposal, ThreadDecider.BylineOf(book, by));
     }

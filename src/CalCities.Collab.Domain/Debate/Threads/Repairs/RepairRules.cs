@@ -21,7 +21,7 @@ internal static class RepairRules
         if (c.Bill == book.About.Bill)
             return Decision<ThreadEvent>.Accept();
         var bill = c.Bill is { } id ? context.GetFact<BillFact>(id.Stream) : null;
-        if (bill?.ValidateOldNumber() is { } renumbered)
+        if (bill?.ValidateNotRenumbered() is { } renumbered)
             return renumbered;
         if (c.Bill is not null && bill is null)
             return ThreadRefusals.NoSuchBill;
@@ -110,7 +110,7 @@ internal static class RepairRules
         if (book.Writers.All(writer => writer == mover.Value))
             return false;
         return book.About.Readers != Readers.AllMembers || book.Proposals.Any(motion => motion.WithdrawnBy is not null)
-            || book.Posts.Values.Any(post => post.State != PostState.Standing || post.Attachments.Length < post.AllAttachments.Length);
+            || book.Posts.Values.Any(post => post.State != PostState.Standing || post.Attachments.Length < post.AttachmentsEver.Length);
     }
 
     private static bool HasPositionMotion(ThreadBook book) =>

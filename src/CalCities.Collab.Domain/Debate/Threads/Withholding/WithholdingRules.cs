@@ -17,7 +17,7 @@ internal static class WithholdingRules
         var possible = book.Withholding.TextOf(c.Id) is null ? TextAction.Withhold : TextAction.Release;
         if (c.Text != TextAction.None && c.Text != possible)
             return WithholdingRefusals.ChangedSince;
-        if (files.Any(hash => !post.AllAttachments.Contains(hash, StringComparer.Ordinal) || book.Withholding.Files.ContainsKey(hash)))
+        if (files.Any(hash => !post.AttachmentsEver.Contains(hash, StringComparer.Ordinal) || book.Withholding.Files.ContainsKey(hash)))
             return WithholdingRefusals.ChangedSince;
         var reason = PlainText.Line(c.Reason);
         if (!PlainText.Fits(reason, ThreadDecider.MaxReasonLength))
@@ -72,7 +72,7 @@ internal static class WithholdingRules
             yield return new ThreadEvent.TextReleased(request.Post, by, request.By, request.Reason);
         foreach (var hash in request.Files.Where(hash => !book.Withholding.Files.ContainsKey(hash)))
         {
-            var carriers = book.Posts.Where(post => post.Value.AllAttachments.Contains(hash, StringComparer.Ordinal));
+            var carriers = book.Posts.Where(post => post.Value.AttachmentsEver.Contains(hash, StringComparer.Ordinal));
             foreach (var (post, _) in carriers.OrderBy(post => post.Value.Number))
                 yield return new ThreadEvent.FileErased(new(post), hash, by, request.By, request.Reason);
         }

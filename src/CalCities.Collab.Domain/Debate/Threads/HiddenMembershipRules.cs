@@ -3,7 +3,7 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Only a caucus's members write in its discussions, so taking part where outsiders read reveals a hidden seat.</summary>
-internal static class NamingRules
+internal static class HiddenMembershipRules
 {
     /// <summary>Refuses what would show a hidden member's name to everyone with an account, until she has agreed to it.</summary>
     public static Refusal? Validate(DiscussionThread state, ThreadCommand command, Actor.Person by, DecisionContext context)

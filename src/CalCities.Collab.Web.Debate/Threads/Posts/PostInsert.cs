@@ -3,34 +3,34 @@ using CalCities.Collab.Threads.Asking;
 namespace CalCities.Collab.Threads.Posts;
 
 /// <summary>Something that happened between two posts: a motion or poll began, a repair was made, or a body voted.</summary>
-public sealed record ThreadLine(DateTimeOffset At, string Text, string Address)
+public sealed record PostInsert(DateTimeOffset At, string Text, string Address)
 {
     /// <summary>Set where a <see cref="QuestionCard"/> stands in its place.</summary>
     public GroupQuestion? Card { get; init; }
 
     /// <summary>Each follows the last post before it. A line that is older than the first post is only in the overview.</summary>
-    internal static IEnumerable<(PostId After, ThreadLine Line)> In(ThreadView view, IEnumerable<ThreadLine> results)
+    internal static IEnumerable<(PostId After, PostInsert Insert)> In(ThreadView view, IEnumerable<PostInsert> results)
     {
-        var cards = from placed in view.Questions
+        var cards = from placed in view.Cards
                     where placed.After is not null
-                    let card = new ThreadLine(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
+                    let card = new PostInsert(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
                     select (After: placed.After!.Value, Line: card);
         var lines = from line in AcceptedChanges(view).Concat(view.Repairs.Select(Repair)).Concat(results)
                     let post = view.Posts.FindLast(post => post.At <= line.At)
                     where post is not null
                     select (After: post.Id, Line: line);
-        return cards.Concat(lines).OrderBy(placed => placed.Line.At);
+        return cards.Concat(lines).OrderBy(placed => placed.Insert.At);
     }
 
-    private static IEnumerable<ThreadLine> AcceptedChanges(ThreadView view) =>
+    private static IEnumerable<PostInsert> AcceptedChanges(ThreadView view) =>
         from proposal in view.Proposals
         where view.IsShown(proposal)
         from wording in proposal.Wordings
         where wording.SuggestedBy is not null
         let text = $"A change by {wording.SuggestedBy!.DisplayName} to motion {proposal.Number} was accepted"
-        select new ThreadLine(wording.At, text, $"/threads/{view.Id}#motion-{proposal.Number}");
+        select new PostInsert(wording.At, text, $"/threads/{view.Id}#motion-{proposal.Number}");
 
-    private static ThreadLine Repair(Recorded<ThreadEvent> recorded)
+    private static PostInsert Repair(Recorded<ThreadEvent> recorded)
     {
         if (recorded.Event is ThreadEvent.Moved moved)
             return new(recorded.Time, $"{moved.By.DisplayName} moved this discussion to {moved.GroupName}", $"/groups/{moved.Group}");
@@ -41,7 +41,7 @@ public sealed record ThreadLine(DateTimeOffset At, string Text, string Address)
 }
 
 /// <summary>What meetings have made of a discussion: where it is now, if anywhere, and the results so far.</summary>
-public sealed record ThreadProgress(ThreadLine? State, ImmutableArray<ThreadLine> Results)
+public sealed record ThreadProgress(PostInsert? State, ImmutableArray<PostInsert> Results)
 {
     /// <summary>The numbers of the motions that the group has decided. They invite no more changes or answers.</summary>
     public ImmutableArray<int> Decided { get; init; } = [];
