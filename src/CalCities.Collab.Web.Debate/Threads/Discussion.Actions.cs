@@ -4,7 +4,7 @@ using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads;
 
-// Carries out what the reader does: her presses, her posts, and her marks of what she has read.
+// Carries out what the reader does: pressing buttons, posting, and marking posts as read or unread.
 public sealed partial class Discussion : IDiscussionActions
 {
     private Refusal? recusal;
@@ -25,7 +25,7 @@ public sealed partial class Discussion : IDiscussionActions
         var command = model.CommandFor(draft, edited, Meeting);
         var outcome = await Execute(Thread, draft.Command, command);
 
-        // If she is still recused, the writing box now shows that refusal, so the separate note about it is cleared.
+        // If the writer is still recused, the writing box now shows that refusal, so the separate note about it is cleared.
         recusal = null;
         if (outcome is Outcome.Recorded && edited is null)
             Meeting?.Posted?.Invoke(draft.Post);
@@ -54,7 +54,7 @@ public sealed partial class Discussion : IDiscussionActions
             Render();
     }
 
-    /// <summary>ReadMarks the latest post of others as unread, and leaves the page, where it would be read again at once.</summary>
+    /// <summary>Marks the latest post by someone else as unread. The reader then leaves the page, which would mark it read again.</summary>
     public async Task MarkUnread()
     {
         isMarkedUnread = true;
@@ -77,9 +77,12 @@ public sealed partial class Discussion : IDiscussionActions
         Render();
     }
 
+    /// <summary>Handles a row's button that sends no command to the thread. Returns false for any other press.</summary>
     private async Task<bool> HandleRowRequest(Press press)
     {
-        if (RowRequest.In(press) is not { } request || model?.View.Find(request.Post) is not { } post)
+        if (RowRequest.In(press) is not { } request)
+            return false;
+        if (model?.View.Find(request.Post) is not { } post)
             return false;
 
         if (request.Action == RowAction.GiveFloor)
@@ -95,14 +98,15 @@ public sealed partial class Discussion : IDiscussionActions
         return true;
     }
 
-    /// <summary>A recusal can begin or end while the page is open, so it is read again as she types.</summary>
+    /// <summary>A recusal can begin or end while the page is open, so the recusal is read again as the reader types.</summary>
     private async Task SignalUnlessRecused()
     {
-        var before = recusal;
+        var previousRecusal = recusal;
         await ReadRecusal();
-        if (recusal is null && !Gone.IsCancellationRequested)
+        var isPageOpen = !Gone.IsCancellationRequested;
+        if (recusal is null && isPageOpen)
             thread?.Signal(PresenceSignal.Writing);
-        if (recusal != before)
+        if (recusal != previousRecusal)
             Render();
     }
 
@@ -119,7 +123,7 @@ public sealed partial class Discussion : IDiscussionActions
             recusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
             isRecusalRead = true;
         }
-        catch (Exception failure) // The discussion works without the note, and her post is still checked when she sends it.
+        catch (Exception failure) // The discussion works without the note, and a post is still checked when it is sent.
         {
             Logger.LogWarning(failure, "The recusals that concern {Thread} could not be read.", Thread);
         }

@@ -1,23 +1,23 @@
-// Hands a writing box's draft to its Composer on the server, which keeps a copy for her other devices.
+// Hands a writing box's draft to its Composer on the server, which keeps a copy for the writer's other devices.
 import { debounce, call } from './circuit.js';
 
 /** @typedef {import('./writing-box.js').Draft} Draft */
 
-// A circuit takes 32 KiB in a message. 2,500 characters are at most 15,000 bytes, even where every one is escaped.
-const textPart = /[\s\S]{1,2500}/gu;
+// A circuit's message holds 32 KiB, so a text is sent in parts. 2,500 characters are at most 15,000 bytes, even if all are escaped.
+const textPartPattern = /[\s\S]{1,2500}/gu;
 
 /** ThreadDecider.MaxMentions has the same value. */
 const maxMentions = 10;
 
-const saveAfterPause = 700;
-const saveAtLeastEvery = 3000;
-const retryAfter = 1500;
+const saveAfterPauseMs = 700;
+const saveAtLeastEveryMs = 3000;
+const retryAfterMs = 1500;
 
-/** An empty text is one empty part. @param {string} text */
+/** Returns at least one part, even for an empty text. @param {string} text */
 function splitIntoParts(text) {
-    // Half of a character that takes two code units can't be sent as JSON.
+    // An unpaired surrogate can't be sent as JSON, so it becomes the replacement character.
     const wellFormed = text.replace(/\p{Surrogate}/gu, '\ufffd');
-    return wellFormed.match(textPart) ?? [''];
+    return wellFormed.match(textPartPattern) ?? [''];
 }
 
 /** The ids of the picked people whose names are still in the text. @param {Draft} draft */
@@ -28,7 +28,7 @@ function mentionsIn({ text, known: pickedPeople }) {
 }
 
 /**
- * Sends a draft's text in parts, then calls a method of the Composer with the rest of it (WrittenPost.cs), and returns that answer.
+ * Sends a draft's text in parts, then calls a Composer method with the draft's other fields (WrittenPost.cs), and returns its result.
  * @param {import('./circuit.js').Owner | null} composer
  * @param {Draft} draft
  * @param {string} method
@@ -49,7 +49,7 @@ export async function handOver(composer, draft, method, ...args) {
 export class DraftSaver {
     isSaving = false;
     lastTryAt = 0;
-    saveLater = debounce(saveAfterPause, () => this.save());
+    saveLater = debounce(saveAfterPauseMs, () => this.save());
 
     /** @param {import('./writing-box.js').WritingBox} box @param {number} savedRevision */
     constructor(box, savedRevision) {
@@ -61,29 +61,31 @@ export class DraftSaver {
 
     get isSaved() { return this.savedRevision === this.box.draft.revision; }
 
-    /** Saves when she pauses, and now and then while she types. */
+    /** Saves when the writer pauses, and every few seconds during steady typing. */
     saveSoon = () => {
-        if (performance.now() - this.lastTryAt > saveAtLeastEvery) this.save();
+        if (performance.now() - this.lastTryAt > saveAtLeastEveryMs) this.save();
         else this.saveLater();
     };
 
     async save() {
         const { box } = this;
+
+        // The box's owner is its Composer, which is null until the page is live.
         if (!box.owner || this.isSaving || this.isSaved) return;
 
         this.isSaving = true;
         this.lastTryAt = performance.now();
 
-        // The Composer joins one text at a time, so no draft is handed over while a post may be on its way.
+        // The Composer collects the parts of only one text at a time, so no draft is handed over while a post may be on its way.
         if (!box.sender.hasWaitingPosts) await this.trySave(box.draft);
         this.isSaving = false;
 
         if (!this.isSaved) {
-            setTimeout(this.saveSoon, retryAfter);
+            setTimeout(this.saveSoon, retryAfterMs);
             return;
         }
 
-        // The hub has the draft, so the device's copy is deleted. Otherwise it would reappear after she posts from another device.
+        // The hub has the draft, so the device's copy is deleted. Otherwise the copy would reappear after a post from another device.
         if (!box.sender.hasWaitingPosts) box.stored.removeCopy();
     }
 

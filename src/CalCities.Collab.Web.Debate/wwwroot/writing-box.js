@@ -16,20 +16,22 @@ import { lettersOf, newKey, PostSender } from './post-sender.js';
 
 /**
  * @typedef {object} Draft
- * @property {string} key The ids of the post and its command are made from it.
+ * @property {string} key The ids of the post and its command are made from this key.
  * @property {number} revision The time of its last change. A citation's revision counts its post's edits instead.
  * @property {string} text
- * @property {string} stance What its check box marks it with, or "None".
- * @property {[string, string][]} known The names and ids of those who were picked for a mention.
+ * @property {string} stance The value of the check box if that is checked, or "None".
+ * @property {[string, string][]} known The name and id of each person who was picked for a mention.
  * @property {Citation | null} citation
  * @property {AttachedFile[]} files
- * @property {number} [replaces] For an edit, which of the post's texts it was begun from.
- * @property {string} [asked] A warning that the hub gave about it. The next press of Post confirms it.
+ * @property {number} [replaces] For an edit, the revision of the post that the edit started from.
+ * @property {string} [asked] The hub's warning about this draft. The next press of Post confirms the warning.
  */
 
-const blank = { text: '', stance: 'None', known: [], citation: null, files: [] };
-const signalEvery = 2000;
-const repeatedKeyWithin = 700;
+const blankDraft = { text: '', stance: 'None', known: [], citation: null, files: [] };
+const signalTypingEveryMs = 2000;
+const repeatedKeyWithinMs = 700;
+const closeNamesAfterMs = 200;
+const clearAnnouncementAfterMs = 3000;
 
 /** @param {number} number */
 const withCommas = number => number.toLocaleString('en-US');
@@ -45,28 +47,35 @@ export class WritingBox {
     owner = null;
 
     listening = new AbortController();
-    signaledAt = -Infinity;
-    frame = 0;
+    typingSignaledAt = -Infinity;
 
-    /** The last Ctrl+Enter. */
-    shortcut = { text: '', at: -Infinity };
+    /** The id of the animation frame in which the fields will be read, or 0 if none is requested. */
+    pendingFrame = 0;
 
-    /** @param {HTMLElement} root @param {Draft} [carried] The draft of the same box in the first look. */
-    constructor(root, carried) {
+    /** The text and the time of the last Ctrl+Enter. */
+    lastShortcut = { text: '', at: -Infinity };
+
+    /** @param {HTMLElement} root @param {Draft} [prerenderedDraft] The draft of this box in the prerendered page. */
+    constructor(root, prerenderedDraft) {
+        // Composer.razor.cs writes the settings. `saved` is the hub's draft, except for its text, which is in the textarea.
         const { saved, ...settings } = JSON.parse(root.dataset.settings ?? '');
         /** @type {{ place: string, isEdit: boolean, maxPosted: number, maxSaved: number, maxFiles: number }} */
         this.settings = settings;
         this.root = root;
         this.textarea = /** @type {HTMLTextAreaElement} */ (this.find('textarea'));
         this.buttonLabel = this.find('[data-part="post"]').textContent;
+
+        /** The verb for post-sender.js's messages, as in "Not posted yet". */
         this.doneWord = settings.isEdit ? 'saved' : 'posted';
+
+        /** This browser's copy of the draft. */
         this.stored = storedDraft(`draft ${settings.place}`);
         this.sender = new PostSender(this);
         this.saver = new DraftSaver(this, saved.revision);
 
         // The box starts with the newer of the hub's draft and this browser's.
         const serverDraft = { ...saved, text: this.textarea.defaultValue };
-        const localDraft = carried ?? this.stored.read();
+        const localDraft = prerenderedDraft ?? this.stored.read();
         const isLocalNewer = !!localDraft && localDraft.revision >= serverDraft.revision;
 
         /** @type {Draft} */
@@ -77,6 +86,8 @@ export class WritingBox {
 
         this.mentions = new Map([...saved.known, ...this.draft.known]);
         this.showFirstDraft();
+
+        /** The list of names that is suggested after an @. */
         this.names = suggestNames({
             box: this.textarea,
             list: this.find('[role="listbox"]'),
@@ -105,17 +116,20 @@ export class WritingBox {
     /** @param {string} selector */
     find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
 
-    /** The queue of an edit is stored under this box's key, a slash and the post's id. */
+    /** True if an edit in this discussion is still queued. An edit's queue has this box's key, a slash and the post's id. */
     hasUnsentEdit() {
         return draftKeys(`${this.sender.queue.key}/`).length > 0;
     }
 
-    /** What she typed before this script was loaded goes after the draft. */
+    /** Fills the fields with the starting draft. Text that was typed before this script loaded goes after the draft's text. */
     showFirstDraft() {
         const { textarea, draft } = this;
         const typedMeanwhile = textarea.value === textarea.defaultValue ? '' : `\n${textarea.value}`;
         if (draft.text !== textarea.defaultValue) textarea.value = draft.text + typedMeanwhile;
-        if (textarea.textLength && document.activeElement !== textarea) textarea.selectionStart = textarea.textLength;
+
+        // The caret moves to the end of the text, unless the writer is already typing.
+        const hasFocus = document.activeElement === textarea;
+        if (textarea.textLength && !hasFocus) textarea.selectionStart = textarea.textLength;
         if (this.mark?.value === draft.stance) this.mark.checked = true;
     }
 
@@ -128,17 +142,22 @@ export class WritingBox {
         if (this.sender.hasWaitingPosts) this.sender.queue.store([]);
     }
 
-    /** @param {EventTarget} target @param {string} types @param {(event: any) => void} act */
-    on = (target, types, act, capture = false) => {
-        for (const type of types.split(' ')) target.addEventListener(type, act, { signal: this.listening.signal, capture });
+    /**
+     * Adds a listener that stop() removes.
+     * @param {EventTarget} target
+     * @param {string} types Event names, separated by spaces.
+     * @param {(event: any) => void} listener
+     */
+    on = (target, types, listener, capture = false) => {
+        for (const type of types.split(' ')) target.addEventListener(type, listener, { signal: this.listening.signal, capture });
     };
 
     listen() {
         const { root, textarea, on } = this;
 
-        // A browser may report each line of a paste, so the fields are read once a frame, and when the page goes.
+        // A browser may report each line of a paste, so the fields are read once a frame, and when the page is hidden or closed.
         on(textarea, 'input', () => {
-            this.frame ||= requestAnimationFrame(() => this.readFields());
+            this.pendingFrame ||= requestAnimationFrame(() => this.readFields());
         });
         on(root, 'change', () => this.readFields());
         on(document, 'visibilitychange', () => this.readFields());
@@ -147,21 +166,22 @@ export class WritingBox {
             this.saver.save();
         });
 
+        // press-queue.js fires 'presses' when a queue changes, and rows.js fires 'rowschanged' when it has arranged the posts.
         on(window, 'presses', () => this.draw());
         on(document, 'rowschanged', () => this.onRowsChanged());
-        on(textarea, 'blur', () => setTimeout(this.names.close, 200));
+        on(textarea, 'blur', () => setTimeout(this.names.close, closeNamesAfterMs));
         on(textarea, 'beforeinput', event => this.refuseTooMuchText(event));
         on(textarea, 'keydown', event => this.onKey(event));
         takeFiles(root, { isConnected: () => !!this.owner && !connection.isDown, say: words => this.say(words), on });
 
-        // A paused page's Composer has ended with its circuit.
+        // pause.js fires 'beforeresume' as a paused page wakes up. The old Composer ended with the old circuit.
         on(window, 'beforeresume', () => {
             this.owner = null;
         });
 
         // The box is one line until it is used. Safari gives buttons no focus, so :focus-within can't do this.
         on(textarea, 'focusin input click', () => this.setOpen(true));
-        on(window, 'click', event => this.closeUnlessInside(event.target), true);
+        on(window, 'click', event => this.closeUnlessInside(event.target), /* capture */ true);
         if (document.activeElement === textarea) this.setOpen(true);
     }
 
@@ -183,8 +203,8 @@ export class WritingBox {
     refuseTooMuchText(event) {
         const { maxPosted, maxSaved } = this.settings;
         const { textLength, selectionStart, selectionEnd } = this.textarea;
-        const added = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
-        const newLength = textLength - (selectionEnd - selectionStart) + added;
+        const addedLength = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
+        const newLength = textLength - (selectionEnd - selectionStart) + addedLength;
         if (newLength <= maxSaved) return;
 
         event.preventDefault();
@@ -205,30 +225,33 @@ export class WritingBox {
 
         // A held or repeated key must not confirm a warning that the first press brings up.
         const text = this.textarea.value;
-        const isRepeat = text === this.shortcut.text && event.timeStamp - this.shortcut.at < repeatedKeyWithin;
+        const isRepeat = text === this.lastShortcut.text && event.timeStamp - this.lastShortcut.at < repeatedKeyWithinMs;
         if (event.repeat || isRepeat) return;
 
-        this.shortcut = { text, at: event.timeStamp };
+        this.lastShortcut = { text, at: event.timeStamp };
         this.post();
     }
 
     /** Brings the draft up to date with the text and the check box. */
     readFields() {
-        cancelAnimationFrame(this.frame);
-        this.frame = 0;
+        cancelAnimationFrame(this.pendingFrame);
+        this.pendingFrame = 0;
         const text = this.textarea.value;
         const stance = this.mark?.checked ? this.mark.value : 'None';
         if (text === this.draft.text && stance === this.draft.stance) return;
 
         this.sender.setAsideIfReplaced(text);
-        if (text.length <= this.settings.maxPosted && !this.sender.postInBox) this.say('');
+
+        // Typing clears the message, unless the text is still too long or its post is still waiting.
+        const isWithinLimit = text.length <= this.settings.maxPosted;
+        if (isWithinLimit && !this.sender.postInBox) this.say('');
         this.change({ text, stance });
         this.names.askLater();
-        if (performance.now() - this.signaledAt > signalEvery) this.signalWriting();
+        if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalWriting();
     }
 
     signalWriting() {
-        this.signaledAt = performance.now();
+        this.typingSignaledAt = performance.now();
         call(this.owner, 'OnTyping').catch(() => { });
     }
 
@@ -255,7 +278,7 @@ export class WritingBox {
         else button.removeAttribute('aria-busy');
     }
 
-    /** Shows a message below the box, or above the page if the box has gone. An empty one removes it. @param {string} sentence */
+    /** Shows a message below the box, or above the page if the box is gone. '' clears the message. @param {string} sentence */
     say(sentence) {
         if (sentence && !this.root.isConnected) notify(sentence);
         const message = this.find('[data-part="say"]');
@@ -266,11 +289,11 @@ export class WritingBox {
         if (sentence && this.root.closest('.new-thread')) message.scrollIntoView({ block: 'nearest' });
     }
 
-    /** Says something to a screen reader alone. @param {string} words */
+    /** Announces words to a screen reader, without showing them. @param {string} words */
     announce(words) {
         const status = this.find('[data-part="heard"]');
         setText(status, words);
-        setTimeout(setText, 3000, status, '');
+        setTimeout(() => setText(status, ''), clearAnnouncementAfterMs);
     }
 
     /** Scrolls the whole box into view. WebKit would show only the text, and leave its button below the screen. */
@@ -284,10 +307,14 @@ export class WritingBox {
         if (!isSticky || !isInView) this.root.scrollIntoView({ block: 'nearest' });
     }
 
-    /** Sets or removes what the draft replies to or quotes. Quoting keeps the post that it replies to. @param {Citation | null} citation */
+    /**
+     * Sets or removes the post that the draft replies to or quotes. A reply is still a reply after a quote is added.
+     * @param {Citation | null} citation
+     */
     cite(citation) {
         if (citation) this.sender.setAside();
-        this.change({ citation: citation && { replyTo: this.draft.citation?.replyTo, ...citation } });
+        const replyTo = this.draft.citation?.replyTo;
+        this.change({ citation: citation ? { replyTo, ...citation } : null });
         this.focus();
     }
 
@@ -327,7 +354,8 @@ export class WritingBox {
      * data-audience changes only after a round trip to the server.
      */
     audience() {
-        const fields = [...this.root.parentElement?.querySelectorAll('[data-audience-part]:is(select, :checked)') ?? []];
+        const form = this.root.parentElement;
+        const fields = [...form?.querySelectorAll('[data-audience-part]:is(select, :checked)') ?? []];
         if (!fields.length) return this.root.dataset.audience;
         return fields.map(field => /** @type {HTMLInputElement} */ (field).value).join(' ');
     }
@@ -349,7 +377,7 @@ export class WritingBox {
 
     /** Empties the box after its post was set aside. */
     startNextPost() {
-        this.fill({ ...blank, key: newKey() });
+        this.fill({ ...blankDraft, key: newKey() });
         this.setOpen(document.activeElement === this.textarea);
         this.announce('Your post waits above the writing box.');
     }
@@ -359,12 +387,12 @@ export class WritingBox {
         this.readFields();
         this.sender.setAside();
 
-        const own = this.draft;
-        const text = own.text.trim() ? `${own.text}\n\n${draft.text}` : draft.text;
-        const newFiles = (draft.files ?? []).filter(file => !own.files.some(other => other.hash === file.hash));
-        const files = [...own.files, ...newFiles];
-        const known = [...own.known, ...draft.known];
-        this.fill({ ...draft, text, files, known, citation: draft.citation ?? own.citation });
+        const current = this.draft;
+        const text = current.text.trim() ? `${current.text}\n\n${draft.text}` : draft.text;
+        const newFiles = (draft.files ?? []).filter(file => !current.files.some(other => other.hash === file.hash));
+        const files = [...current.files, ...newFiles];
+        const known = [...current.known, ...draft.known];
+        this.fill({ ...draft, text, files, known, citation: draft.citation ?? current.citation });
         this.say('');
     }
 
@@ -372,7 +400,7 @@ export class WritingBox {
     clear(nextKey, { isElsewhere = false } = {}) {
         const detail = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
         this.forget();
-        this.show({ ...blank, key: nextKey });
+        this.show({ ...blankDraft, key: nextKey });
         this.draw();
         this.say('');
         this.setOpen(false);
@@ -380,22 +408,23 @@ export class WritingBox {
         this.announce(this.settings.isEdit ? 'Saved' : 'Posted');
     }
 
-    /** Another tab or device may have posted this draft. What was added to it only here stays, as a new draft. */
+    /** Empties the box if another tab or device has posted this draft. If text was added here, the box keeps it as a new draft. */
     async clearIfPostedElsewhere() {
         if (this.sender.postInBox) return;
 
         const { key } = this.draft;
-        const posted = await call(this.owner, 'TextPostedUnder', key).catch(() => null);
-        if (!posted || key !== this.draft.key || this.sender.postInBox) return;
+        const postedText = await call(this.owner, 'TextPostedUnder', key).catch(() => null);
+        if (!postedText || key !== this.draft.key || this.sender.postInBox) return;
 
+        // lettersOf drops white space and control characters, which the hub tidies in a post.
         const { value, defaultValue } = this.textarea;
         const isUntouched = value === defaultValue;
-        const isAlreadyInPost = lettersOf(posted)?.startsWith(lettersOf(value) ?? '');
+        const isAlreadyInPost = lettersOf(postedText)?.startsWith(lettersOf(value) ?? '');
         if (isUntouched || isAlreadyInPost) this.clear(newKey(), { isElsewhere: true });
         else this.change({ key: newKey() });
     }
 
-    /** Removes the file with this hash from the draft, and adds those given. @param {string} hash @param {AttachedFile[]} added */
+    /** Removes the file with this hash from the draft, and adds the given files. @param {string} hash @param {AttachedFile[]} added */
     replaceFile(hash, ...added) {
         this.readFields();
         const others = this.draft.files.filter(file => file.hash !== hash);
@@ -417,6 +446,8 @@ export class WritingBox {
         connection.onReconnect.add(this.saver.saveSoon);
         this.saver.saveSoon();
         this.names.askLater();
+
+        // A draft's revision is 0 until its first change.
         if (!this.draft.revision || this.sender.hasWaitingPosts) return;
 
         if (!this.saver.isSaved) this.signalWriting();

@@ -9,14 +9,14 @@ using CalCities.Collab.Sessions;
 namespace CalCities.Collab.Accounts;
 
 /// <summary>
-/// Merges one person's two accounts. The old account is closed after all has moved, and each move can be repeated,
-/// so a second request finishes a merge that was cut off.
+/// Merges one person's two accounts. The source account is closed only after everything has moved to the target account. Each move
+/// can be repeated, so a second request finishes a merge that was interrupted.
 /// </summary>
 internal sealed class AccountMerger(
     ICommandDispatcher dispatcher, IGrainFactory grains, LiveTopics topics, GroupQueries groups, MeetingQueries meetings,
-    ElectionQueries elections, IAccountBook book, IAudit audit)
+    ElectionQueries elections, IAccountBook accountBook, IAudit audit)
 {
-    private static readonly Actor.Program Merging = new("merge-accounts");
+    private static readonly Actor.Program MergeProgram = new("merge-accounts");
 
     public async Task<MergePlan> Plan(AccountRow source, AccountRow target, Viewer? by)
     {
@@ -24,23 +24,25 @@ internal sealed class AccountMerger(
         var obstacle = await ValidateTiming(seatedIn);
         var plan = new MergePlan(source, target, seatedIn, obstacle);
 
-        var closing = await topics.Read(source.Member, by);
-        var staying = await topics.Read(target.Member, by);
-        var old = closing.View?.Profile ?? closing.View?.Kept;
-        var kept = staying.View?.Profile;
-        if (old is null || kept is null)
+        var sourceReading = await topics.Read(source.Member, by);
+        var targetReading = await topics.Read(target.Member, by);
+
+        // A suspended account has no Profile. Kept is the profile that the account had before.
+        var sourceProfile = sourceReading.View?.Profile ?? sourceReading.View?.Kept;
+        var targetProfile = targetReading.View?.Profile;
+        if (sourceProfile is null || targetProfile is null)
             return plan;
 
-        var hasMoved = old.Home != kept.Home || !LocalSeat.IsSameOffice(old.Office, kept.Office);
-        var council = await PlanCouncilSeat(old, kept);
+        var hasMoved = sourceProfile.Home != targetProfile.Home || !LocalSeat.IsSameOffice(sourceProfile.Office, targetProfile.Office);
+        var council = await PlanCouncilSeat(sourceProfile, targetProfile);
         return plan with { HasMoved = hasMoved, Council = council };
     }
 
     /// <summary>Returns null once the accounts are merged and lists show it, or else the first refusal.</summary>
     public async Task<Refusal?> Merge(MergePlan plan, MergeRequest request, CancellationToken cancel)
     {
-        var kept = await Presence.ProfileOf(grains, plan.Target.Member);
-        var refusal = await Validate(plan, request, kept);
+        var targetProfile = await Presence.ProfileOf(grains, plan.Target.Member);
+        var refusal = await Validate(plan, request, targetProfile);
         if (refusal is not null)
             return refusal;
 
@@ -48,7 +50,8 @@ internal sealed class AccountMerger(
         if (seatsRefusal is not null)
             return seatsRefusal;
 
-        var followsRefusal = await MoveFollows(plan, request, kept!);
+        // Validate has refused a target account that has no profile.
+        var followsRefusal = await MoveFollows(plan, request, targetProfile!);
         if (followsRefusal is not null)
             return followsRefusal;
 
@@ -72,28 +75,29 @@ internal sealed class AccountMerger(
         return [.. views.Where(group => HasSeat(group, member))];
     }
 
+    /// <summary>True if the member has a seat in the group's current term or its next term.</summary>
     private static bool HasSeat(GroupView group, MemberId member) =>
         group.Seats.ContainsKey(member.Value) || group.Next?.Seats.ContainsKey(member.Value) == true;
 
     /// <summary>The council seat follows the same rule as when a person moves from one office and city to another.</summary>
-    private async Task<CouncilSeat?> PlanCouncilSeat(Profile old, Profile kept)
+    private async Task<CouncilSeat?> PlanCouncilSeat(Profile sourceProfile, Profile targetProfile)
     {
-        if (old.Body is not { } body || body == kept.Body)
+        if (sourceProfile.Body is not { } body || body == targetProfile.Body)
             return null;
 
         var city = await grains.FactOf(body.City);
-        var name = LocalSeat.InWords(body.Name, city?.Name ?? old.City);
-        if (kept.Body is not null)
+        var name = LocalSeat.InWords(body.Name, city?.Name ?? sourceProfile.City);
+        if (targetProfile.Body is not null)
             return new CouncilSeat(body, name, LocalSeatOutcome.Ends);
 
-        var outcome = LocalSeat.After(body, (old.Office, old.Home), (kept.Office, kept.Home));
+        var outcome = LocalSeat.After(body, (sourceProfile.Office, sourceProfile.Home), (targetProfile.Office, targetProfile.Home));
         return new CouncilSeat(body, name, outcome);
     }
 
-    private async Task<Refusal?> Validate(MergePlan plan, MergeRequest request, Profile? kept)
+    private async Task<Refusal?> Validate(MergePlan plan, MergeRequest request, Profile? targetProfile)
     {
         var actor = new Actor.Person(request.By.Member, request.By.Profile);
-        var refusal = MemberDecider.ValidateMerge(actor, plan.Source.Member, plan.Source.Duty, plan.Target.Member, kept);
+        var refusal = MemberDecider.ValidateMerge(actor, plan.Source.Member, plan.Source.Duty, plan.Target.Member, targetProfile);
         if (refusal is not null)
             return refusal;
 
@@ -107,18 +111,18 @@ internal sealed class AccountMerger(
         return null;
     }
 
-    /// <summary>An open roll or ballot names the old account. Closing it then could lose the person's vote, or give them two.</summary>
+    /// <summary>An open roll or ballot names the old account. Closing the account then could lose a vote, or allow two.</summary>
     private async Task<Refusal?> ValidateTiming(ImmutableArray<GroupView> seatedIn)
     {
-        var ids = seatedIn.Select(group => group.Group).ToHashSet();
+        var groupIds = seatedIn.Select(group => group.Group).ToHashSet();
 
         var current = await meetings.Current();
-        var meeting = current.Rows.FirstOrDefault(row => row.IsLive && ids.Contains(row.Group));
+        var meeting = current.Rows.FirstOrDefault(row => row.IsLive && groupIds.Contains(row.Group));
         if (meeting is not null)
             return WithTitle(GroupRefusals.MeetingUnderWay, meeting.Title);
 
         var unfinished = await elections.Unfinished();
-        var vote = unfinished.Rows.FirstOrDefault(row => row.Stage == ElectionStage.Voting && ids.Contains(row.Group));
+        var vote = unfinished.Rows.FirstOrDefault(row => row.Stage == ElectionStage.Voting && groupIds.Contains(row.Group));
         if (vote is not null)
             return WithTitle(AccountRefusals.VoteUnderWay, vote.Title);
 
@@ -144,20 +148,22 @@ internal sealed class AccountMerger(
         return null;
     }
 
-    /// <summary>Follows are private, so they are read as their owner and are shown to nobody.</summary>
-    private async Task<Refusal?> MoveFollows(MergePlan plan, MergeRequest request, Profile kept)
+    /// <summary>What a member follows is private, so the list is read as the source account and is shown to nobody.</summary>
+    private async Task<Refusal?> MoveFollows(MergePlan plan, MergeRequest request, Profile targetProfile)
     {
-        var owner = new Viewer(plan.Source.Member, kept);
+        var owner = new Viewer(plan.Source.Member, targetProfile);
         var following = await topics.Read(FollowingId.Of(owner.Member), owner);
         if (following.View?.Followed is not { } followed)
             return null;
 
         var subjects = followed.Subjects.Select(subject => new SubjectId(subject));
-        var groups = followed.Muted.Union(followed.Subscriptions.ByGroup.Keys);
-        var choices = groups.Select(ChoiceFor);
+        var groupsWithChoices = followed.Muted.Union(followed.Subscriptions.ByGroup.Keys);
+        var choices = groupsWithChoices.Select(ChoiceFor);
+
+        // TakeOver adds these subjects and choices to the target account's own.
         FollowingCommand command = new FollowingCommand.TakeOver([.. subjects], [.. choices]);
 
-        var outcome = await dispatcher.Execute(Merging, FollowingId.Of(plan.Target.Member), request.IdOf(command), command);
+        var outcome = await dispatcher.Execute(MergeProgram, FollowingId.Of(plan.Target.Member), request.IdOf(command), command);
         return await WaitForLists(outcome);
 
         GroupChoice ChoiceFor(string group)
@@ -176,15 +182,17 @@ internal sealed class AccountMerger(
         return await Send(plan.Target.Member, new MemberCommand.Sit(seat.Body), request, cancel);
     }
 
-    /// <summary>Sessions, addresses and the audit are not events, so they change here.</summary>
+    /// <summary>Sessions, email addresses and the audit are stored outside the event log, so they are changed directly.</summary>
     private async Task FinishMerge(MergePlan plan, Viewer by)
     {
         var from = plan.Source.Member;
         var into = plan.Target.Member;
-        await grains.GetGrain<IAccessGrain>(from.Value).EndOthers(null);
+
+        // With no credential to keep, EndOthers ends every session of the source account.
+        await grains.GetGrain<IAccessGrain>(from.Value).EndOthers(credential: null);
 
         if (plan.Target.Email is null && plan.Source.Email is { } email)
-            await book.Save([(into, email)]);
+            await accountBook.Save([(into, email)]);
 
         var seats = plan.Groups.Select(group => DescribeSeat(group, from)).DefaultIfEmpty("none");
         var detail = $"{from} into {into}. Its seats: {string.Join(", ", seats)}.";

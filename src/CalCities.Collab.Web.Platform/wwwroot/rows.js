@@ -1,5 +1,5 @@
 // Keeps a list whose rows come as shared HTML (CircuitChannel.cs). Every row has its number in data-row. A row that holds a form or a live
-// part is drawn by Blazor into the same list, and then stands in for the one that was sent.
+// part is drawn by Blazor into the same list, and replaces the shared row with the same number.
 import { parse, update } from './patch.js';
 
 /** @typedef {{ parts: Record<string, string>, order: [number, number][], announcement?: string }} HtmlPatch */
@@ -13,9 +13,12 @@ const precedes = (one, other) => !!(one.compareDocumentPosition(other) & Node.DO
 /** @param {[number, number]} range The first and the last number. */
 const numbersIn = ([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step);
 
+/** An update from the hub leaves these attributes as the browser has set them. */
+const browserOwnedAttributes = ['open', 'aria-busy'];
+
 class Rows {
   /** The rows that came as HTML, by their number. @type {Map<number, Element>} */
-  sent = new Map();
+  sharedRows = new Map();
 
   /** The numbers of the rows to show, in their order. @type {number[]} */
   order = [];
@@ -23,16 +26,19 @@ class Rows {
   /** @type {Element | null} */
   list = null;
 
-  /** The rows that were put in their place. Moving a row takes the focus from it, so these stay if they can. @type {WeakSet<Element>} */
+  /**
+   * The rows that arrange() has positioned. A row loses the focus when it is moved, so these rows move only if they are out of order.
+   * @type {WeakSet<Element>}
+   */
   placed = new WeakSet();
 
   /** @param {HtmlPatch} patch */
   apply({ parts, order, announcement }) {
     this.order = order.flatMap(numbersIn);
-    for (const html of Object.values(parts)) this.take(parse(html));
+    for (const html of Object.values(parts)) this.addOrUpdate(parse(html));
 
     const wanted = new Set(this.order);
-    for (const number of this.sent.keys()) {
+    for (const number of this.sharedRows.keys()) {
       if (!wanted.has(number)) this.drop(number);
     }
 
@@ -41,20 +47,21 @@ class Rows {
   }
 
   /** @param {Element} row */
-  take(row) {
-    const shown = this.sent.get(numberOf(row));
-    if (shown) update(shown, row, ['open', 'aria-busy']);
-    else this.sent.set(numberOf(row), row);
+  addOrUpdate(row) {
+    const shown = this.sharedRows.get(numberOf(row));
+    if (shown) update(shown, row, browserOwnedAttributes);
+    else this.sharedRows.set(numberOf(row), row);
   }
 
   /** @param {number} number */
   drop(number) {
-    this.sent.get(number)?.remove();
-    this.sent.delete(number);
+    this.sharedRows.get(number)?.remove();
+    this.sharedRows.delete(number);
   }
 
   /** @param {string} words */
   announce(words) {
+    // The element after the list is its row-feed, which is a live region.
     const status = this.list?.nextElementSibling;
     if (!status) return;
 
@@ -68,17 +75,18 @@ class Rows {
     const { list } = this;
     if (!list) return;
 
-    const blazorRows = [...list.children].filter(row => this.sent.get(numberOf(row)) !== row);
+    const blazorRows = [...list.children].filter(row => this.sharedRows.get(numberOf(row)) !== row);
     const drawnByBlazor = new Map(blazorRows.map(row => [numberOf(row), row]));
 
     /** @type {Element | null} */
     let next = null;
     for (const number of [...this.order].reverse()) {
-      if (drawnByBlazor.has(number)) this.sent.get(number)?.remove();
-      const row = drawnByBlazor.get(number) ?? this.sent.get(number);
+      if (drawnByBlazor.has(number)) this.sharedRows.get(number)?.remove();
+      const row = drawnByBlazor.get(number) ?? this.sharedRows.get(number);
       if (!row) continue;
 
-      const isInPlace = row.parentNode === list && this.placed.has(row) && (!next || precedes(row, next));
+      const wasPlaced = row.parentNode === list && this.placed.has(row);
+      const isInPlace = wasPlaced && (!next || precedes(row, next));
       if (!isInPlace) list.insertBefore(row, next);
       this.placed.add(row);
       next = row;
@@ -97,16 +105,16 @@ function rowsOf(feed) {
   return rows;
 }
 
-// The hub calls patchRows.FEED(patch), where FEED is any list's name.
+// The hub calls patchRows.FEED(patch), where FEED is any list's name. The proxy supplies a function for every name.
 const patchRows = new Proxy({}, {
   has: () => true,
   get: (_, feed) => (/** @type {HtmlPatch} */ patch) => rowsOf(String(feed)).apply(patch),
 });
 Object.assign(window, { patchRows });
 
-// A row-feed stands right after its list, so the rows are there before anything is painted. It is the list's live region too.
+// A row-feed comes right after its list, and fills the list before the browser paints. The row-feed is also the list's live region.
 customElements.define('row-feed', class extends HTMLElement {
-  watching = new MutationObserver(() => rowsOf(this.feed).arrange());
+  listObserver = new MutationObserver(() => rowsOf(this.feed).arrange());
 
   get feed() { return this.getAttribute('feed') ?? ''; }
 
@@ -117,11 +125,11 @@ customElements.define('row-feed', class extends HTMLElement {
     const rows = rowsOf(this.feed);
     rows.list = /** @type {Element} */ (this.previousElementSibling);
     rows.arrange();
-    this.watching.observe(rows.list, { childList: true });
+    this.listObserver.observe(rows.list, { childList: true });
   }
 
   disconnectedCallback() {
-    this.watching.disconnect();
+    this.listObserver.disconnect();
     feeds.delete(this.feed);
   }
 });

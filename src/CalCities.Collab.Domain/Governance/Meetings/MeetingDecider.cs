@@ -26,6 +26,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             // Every other command of a person, such as a ballot, goes this way.
             (Actor.Person person, _) => DecideForPerson(new MeetingContext(state, person, context), command),
 
+            // A policy is one of the hub's own rules, which sends a command after an event or at a deadline.
             (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.ReceivePostponedItem(state, c),
             (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
             (Actor.Policy, MeetingCommand.WithdrawFile c) => FileRules.Withdraw(state, c.Hash, DocketItemRules.ByTheHub),
@@ -47,7 +48,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
 
     public static Meeting Fold(Meeting state, Recorded<MeetingEvent> recorded)
     {
-        // No rule reads the text of stored minutes, so the state does without it.
+        // No rule reads the text of stored minutes, so the state doesn't keep the text.
         if (recorded.Event is MinutesStored)
             return state;
         if (recorded.Event is RecordCorrected correction)
@@ -55,6 +56,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
 
         var journal = state.Journal.After(recorded);
         var meeting = FoldStep(state, recorded);
+
+        // A checkpoint is a saved state, from which a correction can fold the later steps again.
         var checkpoints = journal.Checkpoints.After(recorded, journal.Steps.Count, meeting);
         return meeting with { Journal = journal with { Checkpoints = checkpoints } };
     }
@@ -80,6 +83,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         decision = CandidateRules.RefuseIfRunByCandidate(context, decision);
         decision = DiscussionRules.UnlinkDiscussionIfBillChanges(meeting, decision);
         decision = SpeakingRules.EndSpeechIfPublicCommentEnds(meeting, decision, context.Time);
+
+        // Takeover adds an event for the group if the decision changes who is to hold an office.
         decision = Takeover.AddNewsOfOfficers(meeting, decision, decisionContext);
         return DisputeRules.CloseSettledDisputes(context, decision);
     }
@@ -106,7 +111,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             ?? FloorDecider.Decide(context, command);
     }
 
-    /// <summary>A correction changes earlier steps, so the meeting is folded again from before the first that changes.</summary>
+    /// <summary>A correction changes earlier steps, so the meeting is folded again from before the first changed step.</summary>
     private static Meeting FoldCorrection(Meeting state, Recorded<MeetingEvent> recorded, RecordCorrected correction)
     {
         var journal = state.Journal.After(recorded);

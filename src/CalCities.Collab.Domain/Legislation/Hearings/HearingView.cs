@@ -4,25 +4,28 @@ namespace CalCities.Collab.Hearings;
 
 /// <summary>A hearing, as both its rules and its pages need it.</summary>
 /// <param name="Committee">The committee's name; empty where only its code is known.</param>
-/// <param name="Bills">Its bills, in file order.</param>
+/// <param name="ByStaff">Staff's corrections to the Legislature's schedule, if any.</param>
+/// <param name="Bills">The hearing's bills in file order, which is the order of the Legislature's agenda.</param>
+/// <param name="LastEntry">The number of the latest report from the room, or 0 before the first report.</param>
 public sealed record HearingView(
     string Committee, ImmutableArray<Sitting> Sittings, Arrangement? ByStaff, ImmutableArray<BillHeard> Bills, int LastEntry)
     : IView<HearingView, HearingEvent>
 {
-    public static HearingView Nothing { get; } = new("", [], null, [], 0);
+    public static HearingView Nothing { get; } = new(Committee: "", Sittings: [], ByStaff: null, Bills: [], LastEntry: 0);
 
-    /// <summary>Null until a reminder of its letter deadline is set or sent.</summary>
+    /// <summary>Null until a reminder of the letter deadline is set or sent.</summary>
     public LetterReminder? Reminder { get; init; }
 
-    /// <summary>The staff who have said that they will report from it.</summary>
+    /// <summary>The staff who have said that they will report from the hearing.</summary>
     public ImmutableArray<HearingReporter> Reporters { get; init; } = [];
 
-    /// <summary>The link to its video stream; empty until staff give one.</summary>
+    /// <summary>The link to the hearing's video stream; empty until staff enter a link.</summary>
     public string Video { get; init; } = "";
 
-    /// <summary>The bill on which a member's vote was entered since the last report.</summary>
+    /// <summary>The bill whose roll is being called: a legislator's vote on this bill was entered since the last report.</summary>
     public BillId? Calling { get; init; }
 
+    /// <summary>How many times reporters have entered roll call votes. HearingDecider.MaxMarks limits this count.</summary>
     public int MarkCount { get; init; }
 
     /// <summary>The sittings' times and rooms. What staff entered replaces the Legislature's words for the first sitting.</summary>
@@ -61,7 +64,7 @@ public sealed record HearingView(
         }
     }
 
-    /// <summary>The bills that have not come up, in file order from the last one that did. Those that were passed over come last.</summary>
+    /// <summary>The bills that have not come up, in file order from the last one that did. Bills that were passed over are last.</summary>
     public IEnumerable<BillHeard> Waiting()
     {
         var lastToComeUp = Bills.Where(bill => bill.CameUp is not null).MaxBy(bill => bill.CameUp);
@@ -71,7 +74,7 @@ public sealed record HearingView(
         return ahead.Concat(passedOver).Where(bill => bill is { Standing: HearingStatus.Set, Last: null, IsOfficial: false });
     }
 
-    /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles those before it.</summary>
+    /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles earlier reports.</summary>
     public IEnumerable<(BillHeard Bill, HearingEntry Entry)> Unconfirmed() =>
         from bill in Bills
         where !bill.NeedsNoConfirming
@@ -86,7 +89,8 @@ public sealed record HearingView(
     public string StaffEntryOn(BillId bill) =>
         Find(bill) is { ByStaff: { } status } heard ? new SeenBill(bill, heard.Item, status, heard.MovedTo).InWords() : "";
 
-    public BillHeard BillOf(int entry) => Bills.First(bill => bill.Entries.Any(one => one.Entry == entry));
+    /// <summary>The bill that the report with this number is about.</summary>
+    public BillHeard BillOf(int entry) => Bills.First(bill => bill.Entries.Any(report => report.Entry == entry));
 
     /// <summary>The bills whose outcome an event of this hearing may have changed.</summary>
     public IEnumerable<BillId> BillsOf(HearingEvent happened) => happened switch
@@ -100,7 +104,7 @@ public sealed record HearingView(
         _ => [],
     };
 
-    /// <summary>By when letters must be there: as staff say of this hearing, otherwise by the committee's rule.</summary>
+    /// <summary>The deadline for letters is the one that staff set for this hearing, or else follows the committee's rule.</summary>
     public DateTimeOffset LettersDue(HearingId hearing, LetterRules rules) =>
         ByStaff?.LettersDue ?? rules.Of(hearing.Committee).DueFor(hearing.Day);
 
@@ -113,12 +117,12 @@ public sealed record HearingView(
 
 public sealed record HearingReporter(MemberId Member, Byline By);
 
-/// <summary>What the Legislature does is public, and so is what members tell of it: everyone with standing sees all.</summary>
+/// <summary>The Legislature's actions are public, so everyone with an active account sees the whole hearing and its reports.</summary>
 public sealed class HearingVisibility : IVisibility<HearingView, HearingEvent>
 {
     public static HearingView? For(Viewer viewer, HearingView view) => view == HearingView.Nothing ? null : view;
 
-    /// <summary>Null for the public.</summary>
+    /// <summary>Returns null for anyone who isn't signed in as a person.</summary>
     public static HearingAudience? AudienceOf(Actor? who)
     {
         if (who is not Actor.Person person)
@@ -129,7 +133,7 @@ public sealed class HearingVisibility : IVisibility<HearingView, HearingEvent>
     public static Recorded<HearingEvent>? For(Viewer viewer, HearingView view, Recorded<HearingEvent> recorded) => recorded;
 }
 
-/// <summary>Both see the same hearing. Staff are also shown how many reports wait for them.</summary>
+/// <summary>Members and staff see the same hearing. Staff also see how many reports they have yet to confirm.</summary>
 public enum HearingAudience
 {
     Members,

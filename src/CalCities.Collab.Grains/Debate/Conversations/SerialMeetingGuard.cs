@@ -5,7 +5,8 @@ namespace CalCities.Collab.Conversations;
 
 /// <summary>
 /// Counts a council member into a conversation before what they say is delivered, so that a majority of their council can't discuss
-/// a subject outside a public meeting (Gov. Code 54952.2). It lets through people without a council, and councils of unknown size.
+/// a subject outside a public meeting (Gov. Code 54952.2). People without a council, or with one of unknown size, are let through.
+/// An "act" is the member's command, such as a post, that is being checked.
 /// </summary>
 internal sealed class SerialMeetingGuard : IConversationGuard
 {
@@ -16,8 +17,10 @@ internal sealed class SerialMeetingGuard : IConversationGuard
     {
         if (person.Profile.Body is not { } body)
             return ConversationEntry.Free;
+
+        // Ask reads a stream's fact, which is what that aggregate lets others know about itself.
         var knownCity = await dispatcher.Ask(new StreamId("city", body.City.Value));
-        if (knownCity.Fact is not CityFact city || !city.Bodies.TryGetValue(body.Name, out var size))
+        if (knownCity.Fact is not CityFact city || !city.Bodies.TryGetValue(body.Name, out var seatCount))
             return ConversationEntry.Free;
 
         // The strictest mode applies where no group has chosen one.
@@ -25,27 +28,28 @@ internal sealed class SerialMeetingGuard : IConversationGuard
         var mode = knownGroup?.Fact is GroupFact group ? group.Guard : GuardMode.Hold;
 
         var conversation = ConversationId.Of(body, topic.Subject);
-        var enter = new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act);
+        var enter = new ConversationCommand.Enter(person.Member, body, seatCount, topic.Subject, mode, act);
         var outcome = await Send(dispatcher, conversation, person, enter);
         if (outcome is Outcome.Refused)
         {
-            // The refusal may have counted people who have left the council, so it is tried once more without them.
-            var atRefusal = await dispatcher.Ask(conversation.Stream);
-            var formerMembers = await FindFormerMembers(dispatcher, (ConversationFact?)atRefusal.Fact, person);
+            // The refusal may have counted people who have left the council, so Enter is sent once more without them.
+            var knownAtRefusal = await dispatcher.Ask(conversation.Stream);
+            var formerMembers = await FindFormerMembers(dispatcher, (ConversationFact?)knownAtRefusal.Fact, person);
             if (!formerMembers.IsEmpty)
                 outcome = await Send(dispatcher, conversation, person, enter with { FormerMembers = formerMembers });
         }
 
         var isSizeAssumed = body.Name == LocalBody.Council && city.IsCouncilAssumed;
         if (outcome is Outcome.Refused refused && isSizeAssumed)
-            outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, size));
+            outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, seatCount));
         if (outcome is not Outcome.Recorded)
             return new ConversationEntry(Stopped: outcome, Fact: null, ToSettle: null);
 
-        // A member's first act counts only provisionally, until Settle says whether it was recorded.
-        var afterEntering = await dispatcher.Ask(conversation.Stream);
-        var participants = (ConversationFact?)afterEntering.Fact;
-        var isProvisional = participants?.Parts.GetValueOrDefault(person.Member.Value) is { Stays: false };
+        // A member's first act counts only provisionally, until Settle says whether it was recorded. A recorded act sets Stays.
+        var knownAfterEntering = await dispatcher.Ask(conversation.Stream);
+        var participants = (ConversationFact?)knownAfterEntering.Fact;
+        var ownPart = participants?.Parts.GetValueOrDefault(person.Member.Value);
+        var isProvisional = ownPart is { Stays: false };
         StreamId? toSettle = isProvisional ? conversation.Stream : null;
         if (MayAnswerColleagues(mode, participants, person))
             return new ConversationEntry(Stopped: null, Fact: null, toSettle);
@@ -57,7 +61,8 @@ internal sealed class SerialMeetingGuard : IConversationGuard
             return new ConversationEntry(Stopped: null, Fact: null, toSettle);
 
         var fact = new CouncilColleagues(colleagues, Warns: mode == GuardMode.Warn);
-        return new ConversationEntry(Stopped: null, new KnownFact(conversation.Stream, Version: 0, fact), toSettle);
+        var knownColleagues = new KnownFact(conversation.Stream, Version: 0, fact);
+        return new ConversationEntry(Stopped: null, Fact: knownColleagues, toSettle);
     }
 
     public async Task Settle(IGuardDispatcher dispatcher, Actor.Person person, StreamId conversation, CommandId act, Outcome outcome)

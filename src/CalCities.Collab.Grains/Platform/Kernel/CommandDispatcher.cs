@@ -25,7 +25,7 @@ internal sealed class CommandDispatcher(
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
 
-    /// <summary>The sender is identified at every attempt, because a session can end between two of them.</summary>
+    /// <summary>The sender is identified at every attempt, because a session can end between attempts.</summary>
     private delegate Task<Sender> IdentifySender();
 
     public Task<Outcome> Execute<TCommand, TEvent>(
@@ -59,7 +59,8 @@ internal sealed class CommandDispatcher(
         if (!isWithinRateLimit)
             return Refused(KernelRefusals.TooFast);
 
-        return Send(AlreadyIdentified(guest), guest.Of, id, command, cancel);
+        // A guest's emailed pass is for one stream, so the command can go nowhere else.
+        return Send(AlreadyIdentified(guest), to: guest.Of, id, command, cancel);
     }
 
     /// <summary>Sends the command of a policy or deadline.</summary>
@@ -107,8 +108,10 @@ internal sealed class CommandDispatcher(
                 if (actor is null)
                     return new Outcome.Refused(sender.Refusal!);
 
-                // A command that is already in the log is delivered even when the disk is full, because answering a repeat writes nothing.
+                // The log's form of a person's id includes the person, so nobody can get another person's outcome.
                 var idInLog = id.Of(actor);
+
+                // A command that is already in the log is delivered even when the disk is full, because answering a repeat writes nothing.
                 var canDeliver = !disk.IsFull || await IsRecorded(to, idInLog);
                 if (canDeliver)
                 {
@@ -119,12 +122,13 @@ internal sealed class CommandDispatcher(
                 }
                 else if (actor is Actor.Person or Actor.Guest)
                 {
-                    // Only people are told. Programs and policies take a refusal as final, so they wait for disk space.
+                    // Only people are told of a full disk. Programs and policies take a refusal as final, so they wait for disk space.
                     return mayHaveArrived ? new Outcome.Unknown() : new Outcome.Refused(KernelRefusals.DiskFull);
                 }
             }
             catch (Exception failure) when (actor is Actor.Policy && RuleFailedException.In(failure) is { } bug)
             {
+                // A decider threw. The exception goes to the feed runner, which parks the policy's step.
                 throw new RuleFailedException(bug.Message, failure);
             }
             catch (Exception failure) when (IsTransient(failure))
@@ -151,9 +155,9 @@ internal sealed class CommandDispatcher(
     private async Task<Sender> Authenticate(Caller caller, ICommand command)
     {
         // The profile is requested first and awaited last, so that both grain calls run at the same time.
-        var memberRead = grains.GetFact(caller.Member.Stream);
+        var profileRequest = grains.GetFact(caller.Member.Stream);
         var credential = await GetCredentialState(caller);
-        var member = await memberRead;
+        var member = await profileRequest;
 
         if (credential == CredentialState.Ended)
             return Sender.Refused(KernelRefusals.SignedOut);
@@ -184,6 +188,7 @@ internal sealed class CommandDispatcher(
         return await database.Read(connection => StoredCommands.Has(connection, to, id));
     }
 
+    /// <summary>A command's needs are the other streams whose facts its decider reads.</summary>
     private static bool HasValidNeeds(ICommand command, StreamId to)
     {
         var needs = command.NeedsFor(to);

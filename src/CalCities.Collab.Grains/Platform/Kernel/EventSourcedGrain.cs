@@ -39,8 +39,8 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     private bool hasAppendFailed;
 
     /// <summary>
-    /// The next append's result is true if it commits. Its waiters continue in the turn that completes it, and only send their
-    /// answers.
+    /// This completes with true if the next append commits, and with false if that is unknown. The waiting commands continue
+    /// synchronously, which is safe because they only send their answers.
     /// </summary>
     private TaskCompletionSource<bool> nextAppend = new();
 
@@ -96,6 +96,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return span.Report(outcome);
     }
 
+    /// <summary>Decides a command without recording anything. Returns null if the command would be accepted, or already was.</summary>
     public async Task<Outcome?> Validate(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
     {
         if (hasAppendFailed)
@@ -142,6 +143,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return Task.FromResult(new KnownFact(stream, committedVersion, fact));
     }
 
+    /// <summary>Returns the fact once every event that is queued so far has committed.</summary>
     public async Task<KnownFact> GetSettledFact()
     {
         var isCommitted = await queuedEventsCommitted;
@@ -150,6 +152,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return await GetFact();
     }
 
+    /// <summary>Returns the id of the tracing span of a command's commit, or null if there is none.</summary>
     public Task<string?> SpanOf(CommandId command) => Task.FromResult(acceptedCommands.GetValueOrDefault(command)?.Span);
 
     /// <summary>Called with the committed state when the grain is activated, and after each append.</summary>
@@ -190,6 +193,8 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         for (var part = 0; part < events.Length; part++)
         {
             version++;
+
+            // The position in the log is known only after the commit, so Append fills it in.
             var recorded = new Recorded<TEvent>(stream, version, Position: 0, id, part, actor, context.Time, events[part]);
             var row = Serialize(recorded, fingerprint);
             state = Fold(state, recorded);
@@ -251,6 +256,8 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
     private async Task Append(QueuedEvent[] batch)
     {
         var append = new StreamAppend(stream, ExpectedVersion: committedVersion, [.. batch.Select(queued => queued.Row)]);
+
+        // The channel returns null if the stream is no longer at the expected version.
         var firstPosition = await log.Channel.Append(append)
             ?? throw new InvalidOperationException($"{stream} was appended to from elsewhere after version {committedVersion}.");
 
@@ -324,7 +331,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         /// <summary>The position of its last event in the log is known only after the commit.</summary>
         public long Position { get; set; }
 
-        /// <summary>The id of its commit's span; null if that wasn't traced.</summary>
+        /// <summary>The id of the commit's tracing span, or null if the commit wasn't traced.</summary>
         public string? Span { get; set; }
     }
 }

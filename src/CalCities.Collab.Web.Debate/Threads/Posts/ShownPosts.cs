@@ -2,8 +2,8 @@ using CalCities.Collab.Live.Html;
 
 namespace CalCities.Collab.Threads.Posts;
 
-/// <summary>Remembers which rows one browser has, and sends it those that differ. The first call of Show sends them all.</summary>
-/// <param name="channel">Null where Blazor draws every row: in a prerendered page.</param>
+/// <summary>Remembers which rows one browser has, and sends only the rows that differ. The first Show sends every row.</summary>
+/// <param name="channel">Null in a prerendered page, where Blazor draws every row.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
     /// <summary>
@@ -12,33 +12,34 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     /// </summary>
     private static readonly Memo<(string First, string Last, string? Announcement), HtmlPatch> SmallPatches = new(capacity: 16);
 
-    private PostList? postsBefore;
-    private PostReader? readerBefore;
+    private PostList? previousPosts;
+    private PostReader? previousReader;
 
-    /// <summary>The rows that don't go through the channel. It is the same list until they change.</summary>
+    /// <summary>The rows that don't go through the channel. This stays the same list object until those rows change.</summary>
     public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
 
     /// <param name="announcement">What a screen reader should say of new posts, if anything.</param>
     public void Show(PostList posts, PostReader reader, string? announcement)
     {
         var changed = ChangedRows(posts, reader);
-        if (changed.Length > 0 || announcement is not null || HasOtherRows(posts))
+        if (changed.Length > 0 || announcement is not null || HasDifferentRows(posts))
             Update(posts, changed, reader, announcement);
 
-        postsBefore = posts;
-        readerBefore = reader;
+        previousPosts = posts;
+        previousReader = reader;
     }
 
-    /// <summary>The rows whose post has changed, and those that this reader now sees differently.</summary>
+    /// <summary>The rows whose post has changed, and the rows that this reader now sees differently.</summary>
     private SharedPost[] ChangedRows(PostList posts, PostReader reader)
     {
-        var changed = posts.Since(postsBefore);
-        if (readerBefore is null || reader == readerBefore)
+        var changed = posts.Since(previousPosts);
+        if (previousReader is null || reader == previousReader)
             return changed;
 
-        return WithRowsThatLookDifferent(changed, posts, reader, readerBefore);
+        return WithRowsThatLookDifferent(changed, posts, reader, previousReader);
     }
 
+    /// <summary>This is a separate method so that its lambda is allocated only when the reader has changed.</summary>
     private static SharedPost[] WithRowsThatLookDifferent(SharedPost[] changed, PostList posts, PostReader reader, PostReader before)
     {
         var lookDifferent = posts.All.Where(row =>
@@ -47,11 +48,11 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     }
 
     /// <summary>True if rows have come, gone or moved, as with a new filter.</summary>
-    private bool HasOtherRows(PostList posts)
+    private bool HasDifferentRows(PostList posts)
     {
-        if (postsBefore is null)
+        if (previousPosts is null)
             return true;
-        return posts != postsBefore && !posts.All.SequenceEqual(postsBefore.All);
+        return posts != previousPosts && !posts.All.SequenceEqual(previousPosts.All);
     }
 
     private void Update(PostList posts, SharedPost[] changed, PostReader reader, string? announcement)
@@ -93,9 +94,10 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         if (rows.Length is not (1 or 2))
             return NewPatch(posts, rows, reader, announcement);
 
+        // The cache is kept for each list of posts. The inputs are passed as an argument, so that the lambda needs no closure.
         var key = (HtmlOf(rows[0], reader), HtmlOf(rows[^1], reader), announcement);
         var inputs = (posts, rows, reader);
-        return SmallPatches.Get(posts, key, inputs,
+        return SmallPatches.Get(owner: posts, key, inputs,
             static (key, input) => NewPatch(input.posts, input.rows, input.reader, key.Announcement));
     }
 

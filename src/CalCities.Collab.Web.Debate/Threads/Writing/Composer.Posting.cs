@@ -26,7 +26,7 @@ public sealed partial class Composer
         return await FinishIfPosted(draftKey) ?? "";
     }
 
-    /// <summary>Posts the draft, if it still goes to the audience that its writer saw.</summary>
+    /// <summary>Posts the draft, unless its group or readers have changed since the writer pressed Post.</summary>
     [JSInvokable]
     public async Task<PostAnswer> Post(WrittenPost written, string? audience)
     {
@@ -37,7 +37,7 @@ public sealed partial class Composer
         if (draft is null)
             return Refuse("That didn't go through. Your text is kept: send it again.");
 
-        // TakeDraft has set the key to this draft's own.
+        // TakeDraft has set the key field to this draft's key.
         var postedText = await FinishIfPosted(key);
         if (postedText is not null)
             return AnswerRepeat(isSameText: PlainText.Lines(postedText) == PlainText.Lines(draft.Text));
@@ -48,7 +48,7 @@ public sealed partial class Composer
         isSending = true;
         try
         {
-            return await CheckAndSend(draft, written.Asked);
+            return await CheckAndSend(draft, answeredQuestion: written.Asked);
         }
         finally
         {
@@ -58,9 +58,9 @@ public sealed partial class Composer
 
     private async Task<PostAnswer> CheckAndSend(Draft draft, string? answeredQuestion)
     {
-        // Uploads are looked at before any await: a file that she chooses while this post is on its way belongs to her next one.
+        // Uploads are checked before any await, because a file that is chosen while this post is being sent belongs to the next post.
         var unfinishedUpload = UnfinishedUpload();
-        await IgnoreFailure(Drafts.Save(draft));
+        await IgnoreDraftFailure(Drafts.Save(draft));
         var fileProblem = unfinishedUpload ?? await AttachmentRefusal(draft);
         if (fileProblem is not null)
             return Refuse(fileProblem);
@@ -72,7 +72,7 @@ public sealed partial class Composer
         var nameQuestion = await QuestionAboutTypedName(draft);
         var question = $"{editQuestion} {nameQuestion}".Trim();
 
-        // She confirms by pressing again, and the browser then sends back the question that she was shown.
+        // The writer confirms by pressing again. The browser then sends back the question that it showed.
         if (question.Length > 0 && question != answeredQuestion)
             return Refuse(question) with { IsQuestion = true };
 
@@ -85,6 +85,8 @@ public sealed partial class Composer
         if (outcome is Outcome.Recorded)
         {
             await Finish(draft.Text);
+
+            // Finish has made a new key, which the browser uses for its next draft.
             return new PostAnswer(Refusal: null, key);
         }
 
@@ -95,19 +97,20 @@ public sealed partial class Composer
         return isKeyTaken ? AnswerRepeat(isSameText: false) : Refuse(refusal.Sentence);
     }
 
-    /// <summary>The draft's key belongs to a post by now, so the box gets a new one.</summary>
+    /// <summary>Answers a draft whose key already belongs to a post, and gives the box a new key.</summary>
     private PostAnswer AnswerRepeat(bool isSameText)
     {
         key = NewKey();
-        return new PostAnswer(isSameText ? null : AlreadyPosted, key);
+        var refusal = isSameText ? null : AlreadyPosted;
+        return new PostAnswer(refusal, key);
     }
 
     private PostAnswer Refuse(string sentence) => new(sentence, key);
 
-    /// <summary>An edit sets its post's agreements aside, so one that changes nothing is not sent.</summary>
+    /// <summary>True for an edit that changes nothing. Such an edit isn't sent, because it would set the post's agreements aside.</summary>
     private bool IsUnchanged(Draft draft)
     {
-        // If her last edit left the post's stance unconfirmed, the same text may be saved again to confirm it.
+        // If the last edit left the post's stance unconfirmed, the same text may be saved again to confirm it.
         if (Editing is not { Text: { } text } || Editing.IsStanceOfEarlierText)
             return false;
 
@@ -116,7 +119,10 @@ public sealed partial class Composer
         return isSameText && !hasNewStance;
     }
 
-    /// <summary>The question names the other edit's version, so that she is asked again if there is yet another.</summary>
+    /// <summary>
+    /// Asks before replacing an edit that was made elsewhere. The question names that edit's version, so that a further edit
+    /// makes it a new question.
+    /// </summary>
     private string? QuestionAboutOtherEdit(Draft draft)
     {
         if (draft.Replaces is null || draft.Replaces == LatestRevision)
@@ -126,7 +132,7 @@ public sealed partial class Composer
             + $"To replace that, press {Labels.Button} again.";
     }
 
-    /// <summary>A name that was typed after an @, but not picked from the list, tells nobody.</summary>
+    /// <summary>Asks about a name that was typed after an @ but not picked from the list, because nobody would be notified.</summary>
     private async Task<string?> QuestionAboutTypedName(Draft draft)
     {
         var withoutMentions = draft.Text;
@@ -143,38 +149,43 @@ public sealed partial class Composer
             + $"To send it as it is, press {Labels.Button} again.";
     }
 
-    /// <summary>Returns the text that was posted under a key, or null. Another tab may have posted this box's own draft.</summary>
+    /// <summary>
+    /// Returns the text that was posted under a key, or null. If another tab has posted this box's current draft, the box also
+    /// starts a new draft.
+    /// </summary>
     private async Task<string?> FinishIfPosted(string? draftKey)
     {
         if (draftKey == lastPosted.Key)
             return lastPosted.Text;
 
         var post = LatestView?.Invoke().Find(new PostId(draftKey ?? ""));
-        if (post is not { Revisions: [var first, ..] })
+        if (post is not { Revisions: [var original, ..] })
             return null;
 
         if (draftKey == key)
-            await Finish(first.Body);
-        return first.Body;
+            await Finish(original.Body);
+        return original.Body;
     }
 
     /// <summary>Removes the draft that is now a post, and starts a new one.</summary>
     private async Task Finish(string text)
     {
         lastPosted = (key, text);
-        await IgnoreFailure(Drafts.PutAway(Place, Command));
+        await IgnoreDraftFailure(Drafts.PutAway(Place, Command));
         key = NewKey();
         preview = null;
+
+        // The messages about uploads (Composer.Attachments.cs) belonged to the posted draft.
         notAttached = [];
         fileNews = "";
         StateHasChanged();
     }
 
-    private async Task IgnoreFailure(Task savingDraft)
+    private async Task IgnoreDraftFailure(Task draftCall)
     {
         try
         {
-            await savingDraft;
+            await draftCall;
         }
         catch (Exception failure) // A failure to save a draft must not stop its post: the browser has the text too.
         {

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace CalCities.Collab.Live.SharedViews;
 
 /// <summary>
-/// One stream, folded once for all pages of this host. Its grain sends the events of each commit. Those may get lost or come twice, so only
-/// the next version is folded, and a gap is read from the log.
+/// One stream, folded once for all pages of this host. The stream's grain sends the events of each commit. Events may get lost or come
+/// twice, so only the next version is folded, and a gap is read from the log.
 /// </summary>
 internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent>
     where TView : class, IView<TView, TEvent>
@@ -23,7 +23,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
     /// <summary>The grain calls this object through this Orleans reference.</summary>
     private IFollower<TEvent>? followerReference;
 
-    /// <summary>The highest version that is known to be committed. The view may not have it yet.</summary>
+    /// <summary>The highest version that is known to be committed. The view may not have reached this version yet.</summary>
     private long committedVersion;
 
     public SharedStream(LiveTopics topics, StreamId stream) : base(topics, stream)
@@ -36,8 +36,10 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
 
     public static int MaxPresent => TView.MaxPresent;
 
+    /// <summary>The latest view that was folded, with its version.</summary>
     public StreamSnapshot<TView, TEvent> Now { get; private set; }
 
+    /// <summary>Who has this stream open, and who is writing.</summary>
     public PresenceList Presence { get; }
 
     protected override bool IsWorthKeeping => Now.Version > 0 && State is (LiveState.Live or LiveState.Behind);
@@ -51,7 +53,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         }
     }
 
-    /// <summary>The grain calls this after each commit. If a gap remains, <see cref="Update"/> reads it from the log.</summary>
+    /// <summary>The grain calls this after each commit. If a gap remains, Wake has <see cref="Update"/> read the log.</summary>
     Task IFollower<TEvent>.Advanced(StreamId source, ImmutableArray<Recorded<TEvent>> events)
     {
         if (source == stream && !events.IsDefault)
@@ -107,7 +109,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         return [.. page.Events.TakeWhile(recorded => recorded.Version <= Now.Version)];
     }
 
-    /// <summary>Exempts a subscriber from throttling. That suits one that renders nothing when it is notified.</summary>
+    /// <summary>Exempts a subscriber from throttling. This is meant for subscribers that don't render when notified.</summary>
     public void NotifyAtOnce(ISubscriber subscriber) =>
         ImmutableInterlocked.Update(ref unthrottledSubscribers, all => all.Add(subscriber));
 
@@ -124,7 +126,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         {
             await grain.Signal(signals);
         }
-        catch (Exception failure) // Signals are repeated every few seconds.
+        catch (Exception failure) // A lost signal does no harm, because signals are repeated every few seconds.
         {
             Logger.LogDebug(failure, "A signal to {Stream} was lost.", stream);
         }
@@ -206,7 +208,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         {
             Logger.LogError(failure, "{Stream} can't be shown from version {Version}.", stream, recorded.Version);
 
-            // This publishes the earlier events of the same batch.
+            // The events of this batch that were folded before the failure are still published.
             Now = before;
             SetState(LiveState.Broken);
             Wake();

@@ -10,10 +10,10 @@ namespace CalCities.Collab.Kernel.Log;
 /// </summary>
 internal sealed class AppendChannel(IEventStore store, ILogger<AppendChannel> logger) : BackgroundService
 {
-    /// <summary>A larger transaction is no faster for each row, and makes the other grains wait longer.</summary>
+    /// <summary>A larger transaction is no faster per row, and makes the other grains wait longer.</summary>
     public const int MaxEventsPerTransaction = 2_000;
 
-    /// <summary>A grain has one append under way at most, so this many grains can write at once. Others wait.</summary>
+    /// <summary>Each grain has at most one append under way, so this many grains can be queued at once. Other grains wait.</summary>
     private const int MaxQueued = 10_000;
 
     private readonly Channel<PendingAppend> queue =
@@ -65,7 +65,10 @@ internal sealed class AppendChannel(IEventStore store, ILogger<AppendChannel> lo
         }
     }
 
-    /// <summary>Takes appends in order, as long as they fit into one transaction. The first is taken whatever its size.</summary>
+    /// <summary>
+    /// Takes appends in order while they fit into one transaction and belong to different streams. The first append is taken
+    /// whatever its size.
+    /// </summary>
     private List<PendingAppend> TakeBatch()
     {
         List<PendingAppend> batch = [];
