@@ -17,7 +17,10 @@ public sealed partial class MeetingPage : LiveComponent
     private IndexWatch<SeatNames>? roster;
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<ElectionList>? elections;
+
+    /// <summary>The earlier meetings whose minutes this meeting is to approve.</summary>
     private Dictionary<MeetingId, Watch<MeetingView>> minutesWatches = [];
+
     private ImmutableList<MeetingView> minutesViews = [];
     private PrivateNotes? notes;
     private MeetingModel? model;
@@ -32,7 +35,7 @@ public sealed partial class MeetingPage : LiveComponent
     [Inject] private IGrainFactory NoteGrains { get; set; } = null!;
     [Inject] private LiveTopics Streams { get; set; } = null!;
 
-    /// <summary>A tab can be closed while the keyboard is still in the notes for the minutes.</summary>
+    /// <summary>Saves the notes for the minutes, since a tab can be closed while someone is still typing them.</summary>
     public override async ValueTask DisposeAsync()
     {
         try
@@ -46,10 +49,11 @@ public sealed partial class MeetingPage : LiveComponent
         }
     }
 
-    private async Task<SeatNames> ReadNames(GroupId group, MeetingView? past, CancellationToken cancel)
+    /// <summary>Reads the names on the group's roster. An adjourned meeting also gets the names that its minutes use.</summary>
+    private async Task<SeatNames> ReadNames(GroupId group, MeetingView? adjourned, CancellationToken cancel)
     {
         var names = await SeatNames.Read(Groups, group, await Cities.All(cancel));
-        return past is null ? names : names.With(await MinutesPaper.NamesOf(past, Streams, cancel));
+        return adjourned is null ? names : names.With(await MinutesPaper.NamesOf(adjourned, Streams, cancel));
     }
 
     protected override async Task Follow()
@@ -63,7 +67,7 @@ public sealed partial class MeetingPage : LiveComponent
             return;
 
         watch = await Watch(id, present: true);
-        Update();
+        UpdateModel();
         if (IsOnlyWatching())
             Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
         if (watch.View is { Plan: { } plan } view)
@@ -72,14 +76,14 @@ public sealed partial class MeetingPage : LiveComponent
             await FollowMeetingsAndElections(group);
 
         minutesWatches = [];
-        foreach (var minutes in MinutesToApprove())
-            minutesWatches[minutes] = await Watch(minutes);
-        Update();
+        foreach (var earlierMeeting in MinutesToApprove())
+            minutesWatches[earlierMeeting] = await Watch(earlierMeeting);
+        UpdateModel();
     }
 
     private void StartOver(MeetingId id)
     {
-        model = new MeetingModel(id, (commandId, command) => Send(id, commandId, command), StateHasChanged);
+        model = new MeetingModel(id, (commandId, command) => Send(id, commandId, command), changed: StateHasChanged);
         watch = null;
         roster = null;
         meetings = null;
@@ -87,7 +91,7 @@ public sealed partial class MeetingPage : LiveComponent
         notes = null;
     }
 
-    /// <summary>Someone without a part in the meeting gets the lighter page, unless she asked for this one.</summary>
+    /// <summary>Someone without a part in the meeting is sent to the gallery, unless she asked for this page.</summary>
     private bool IsOnlyWatching()
     {
         if (watch is not { View: { } view, Viewer: { } viewer })
@@ -99,19 +103,24 @@ public sealed partial class MeetingPage : LiveComponent
 
     private async Task FollowRosterAndNotes(MeetingId id, GroupId group, MeetingView view)
     {
-        var past = view.State is Meeting.Adjourned ? view : null;
-        var name = past is null ? "roster" : $"roster of {id}";
-        roster = await WatchIndex($"groups/{group}", name, cancel => ReadNames(group, past, cancel), (_, found) => found);
+        var adjourned = view.State is Meeting.Adjourned ? view : null;
+
+        // Pages that ask for the same topic and name share one result, so an adjourned meeting's roster needs a name of its own.
+        var name = adjourned is null ? "roster" : $"roster of {id}";
+        roster = await WatchIndex(topic: $"groups/{group}", name, cancel => ReadNames(group, adjourned, cancel), ShowToEveryone);
         notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
     }
 
     private async Task FollowMeetingsAndElections(GroupId group)
     {
-        meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), MeetingList.For);
-        elections = await WatchIndex(ElectionQueries.TopicOfAll, "unfinished", Elections.Unfinished, (_, found) => found);
+        meetings = await WatchIndex(
+            MeetingQueries.TopicOf(group), name: "later", cancel => Meetings.Of(group, cancel), visibility: MeetingList.For);
+        elections = await WatchIndex(ElectionQueries.TopicOfAll, name: "unfinished", Elections.Unfinished, ShowToEveryone);
     }
 
-    /// <summary>A person's own command shows at once, although the pages of a full hall hear of changes only now and then.</summary>
+    private static T ShowToEveryone<T>(Viewer viewer, T list) => list;
+
+    /// <summary>The sender sees her own command at once, even in a large meeting, where pages are updated only at intervals.</summary>
     private async Task<Outcome> Send(MeetingId meeting, CommandId id, MeetingCommand command)
     {
         var outcome = await Execute(meeting, id, command);
@@ -121,31 +130,37 @@ public sealed partial class MeetingPage : LiveComponent
 
     private void ShowAnswer(AnsweredPress answered)
     {
-        Update();
+        UpdateModel();
         model!.Note(answered);
         StateHasChanged();
     }
 
-    /// <summary>Watches any minutes that are newly needed: they were added to the agenda, or this member now presides.</summary>
+    /// <summary>Starts watching more minutes when their approval is added to the agenda, or when this member takes the chair.</summary>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         await base.OnAfterRenderAsync(firstRender);
-        if (!MinutesToApprove().All(minutesWatches.ContainsKey))
+        var areAllWatched = MinutesToApprove().All(minutesWatches.ContainsKey);
+        if (!areAllWatched)
             await FollowAgain();
     }
 
-    private IEnumerable<MeetingId> MinutesToApprove() => model?.Room is { Role.HasStage: true } room
-        ? room.Plan.Items.Select(item => item.Text.Recommends?.Approves).OfType<MeetingId>()
-        : [];
+    /// <summary>The earlier meetings whose minutes are on the agenda for approval. Only the chair's stage needs them.</summary>
+    private IEnumerable<MeetingId> MinutesToApprove()
+    {
+        if (model?.Room is not { Role.HasStage: true } room)
+            return [];
+        return room.Plan.Items.Select(item => item.Text.Recommends?.Approves).OfType<MeetingId>();
+    }
 
     protected override void ShowChange()
     {
-        if (Update())
+        var hasChanged = UpdateModel();
+        if (hasChanged)
             StateHasChanged();
     }
 
-    /// <summary>Passes what is watched to the model. False if the page would look the same.</summary>
-    private bool Update()
+    /// <summary>Passes the latest watched values to the model. Returns false if the page would look the same.</summary>
+    private bool UpdateModel()
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
@@ -156,11 +171,12 @@ public sealed partial class MeetingPage : LiveComponent
             return true;
         }
 
-        var minutes = minutesWatches.Values.Select(one => one.View).OfType<MeetingView>().ToImmutableList();
+        var minutes = minutesWatches.Values.Select(minutesWatch => minutesWatch.View).OfType<MeetingView>().ToImmutableList();
 
         // The old list is kept while its items are the same, so that the model sees no change.
         if (!minutes.SequenceEqual(minutesViews, ReferenceEqualityComparer.Instance))
             minutesViews = minutes;
+
         var isHere = watch.Presence.Contains(new(Me, PresenceSignal.Here));
         var sources = new MeetingSources(viewer, watch.State, isHere)
         {

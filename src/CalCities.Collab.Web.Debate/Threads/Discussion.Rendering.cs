@@ -6,25 +6,26 @@ using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads;
 
-// Decides when a change is drawn. The posts' rows go out as shared HTML at once. In a crowd, Blazor renders the rest later.
+// This file decides when a change is drawn. The posts' rows are sent at once, as HTML that all pages share. When many people have the
+// discussion open, Blazor renders the rest of the page later.
 public sealed partial class Discussion
 {
-    /// <summary>With so many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
+    /// <summary>With this many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
     internal const int Crowd = 100;
 
-    /// <summary>The delay in a crowd for each person who is here. Chance makes it up to twice as long.</summary>
+    /// <summary>Each person in a crowd adds this much to the shortest delay before a render. See <see cref="RenderDelay"/>.</summary>
     private const int DelayMsPerPerson = 10;
 
     private const int TickMs = 250;
 
     private CircuitChannel? channel;
-    private ShownPosts rows = new(null);
+    private ShownPosts rows = new(channel: null);
     private PeopleHere? lastPresence;
     private WhoIsHere here = WhoIsHere.OnlyTheReader;
-    private UrgentValues renderedFor;
+    private UrgentValues renderedUrgentValues;
     private ITimer? delayedRender;
 
-    private UrgentValues UrgentState => new(thread!.Viewer, thread.State, thread.View?.LastNonPostVersion);
+    private UrgentValues CurrentUrgentValues => new(thread!.Viewer, thread.State, thread.View?.LastNonPostVersion);
 
     public override ValueTask DisposeAsync()
     {
@@ -34,7 +35,8 @@ public sealed partial class Discussion
 
     protected override void ShowChange()
     {
-        if (here.Count < Crowd || UrgentState != renderedFor)
+        var mustRenderNow = here.Count < Crowd || CurrentUrgentValues != renderedUrgentValues;
+        if (mustRenderNow)
         {
             Render();
             return;
@@ -59,12 +61,14 @@ public sealed partial class Discussion
     private void Render()
     {
         CancelDelayedRender();
+
+        // Gone is canceled when the component is disposed.
         if (thread is null || Gone.IsCancellationRequested)
             return;
 
         UpdateModelAndRows();
         UpdateWhoIsHere();
-        renderedFor = UrgentState;
+        renderedUrgentValues = CurrentUrgentValues;
         StateHasChanged();
     }
 
@@ -79,15 +83,20 @@ public sealed partial class Discussion
         var today = California.Day(Clock.GetUtcNow());
         if (model is null)
         {
-            var latest = Math.Min(Meeting?.NewIn(view) ?? Latest, PostWindow.AtFirst);
-            model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsPage, latest);
+            // In a meeting, the discussion opens with the posts that were written since its agenda item was called.
+            var wantedPostCount = Meeting?.NewIn(view) ?? Latest;
+            var shownPostCount = Math.Min(wantedPostCount, PostWindow.AtFirst);
+            model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsPage, shownPostCount);
             channel = NewHtmlChannel();
             rows = new ShownPosts(channel);
         }
 
         var announcement = model.Apply(view, viewer, today);
-        model.OfferFloor(Meeting?.GiveFloor is not null);
-        rows.Show(model.Posts, model.RowState, Meeting is { IsVoting: true } ? null : announcement);
+        model.OfferFloor(isOffered: Meeting?.GiveFloor is not null);
+
+        // New posts aren't announced during a vote, so that a screen reader doesn't talk over the call to vote.
+        var isVoting = Meeting is { IsVoting: true };
+        rows.Show(model.Posts, model.RowState, isVoting ? null : announcement);
     }
 
     /// <summary>The count changes at once, and the names when they have been looked up.</summary>
@@ -112,19 +121,22 @@ public sealed partial class Discussion
     private void RenderAfter(Task loading) => _ = loading.ContinueWith(_ => InvokeAsync(Render), TaskScheduler.Default).Unwrap();
 
     private void RenderLater() =>
-        delayedRender ??= Clock.CreateTimer(_ => _ = InvokeAsync(Render), null, RenderDelay(), Timeout.InfiniteTimeSpan);
+        delayedRender ??= Clock.CreateTimer(_ => _ = InvokeAsync(Render), state: null, RenderDelay(), period: Timeout.InfiniteTimeSpan);
 
     /// <summary>
-    /// The delay is random, so that pages don't all render at once. It ends on a multiple of <see cref="TickMs"/>, so that
+    /// The delay is random, so that pages don't all render at once. The delay ends on a multiple of <see cref="TickMs"/>, so that
     /// many pages' timers fire together, which is cheaper.
     /// </summary>
     private TimeSpan RenderDelay()
     {
-        var shortest = here.Count * DelayMsPerPerson;
-        var delay = RandomNumberGenerator.GetInt32(shortest, 2 * shortest) + TickMs;
-        var due = Clock.GetUtcNow().ToUnixTimeMilliseconds() + delay;
-        var pastTick = due % TickMs;
-        return TimeSpan.FromMilliseconds(delay - pastTick);
+        var shortestMs = here.Count * DelayMsPerPerson;
+        var randomMs = RandomNumberGenerator.GetInt32(shortestMs, 2 * shortestMs);
+
+        // Adding a tick and then rounding down gives the next tick after the random delay.
+        var delayMs = randomMs + TickMs;
+        var dueUnixMs = Clock.GetUtcNow().ToUnixTimeMilliseconds() + delayMs;
+        var msPastTick = dueUnixMs % TickMs;
+        return TimeSpan.FromMilliseconds(delayMs - msPastTick);
     }
 
     private void CancelDelayedRender()

@@ -7,25 +7,30 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// What one reader sees of a discussion during one visit: which posts are on the page, which are unread, and what is open or refused in
-/// their rows. <see cref="Discussion"/> passes it each new view and each press, and draws it.
+/// their rows. <see cref="Discussion"/> passes each new view and each press to this model, and draws the result.
 /// </summary>
 internal sealed class DiscussionModel
 {
-    /// <summary>With more, the first post is out of sight for someone who reads the latest.</summary>
+    /// <summary>With more posts than this, the first is off screen for someone who is reading the latest.</summary>
     private const int PostsOnAScreen = 4;
 
     private readonly bool isPage;
-    private PostWindow allPosts;
+
+    /// <summary>The range of posts that is on the page while no filter is set.</summary>
+    private PostWindow unfilteredWindow;
+
     private FilteredPosts? filtered;
 
-    /// <summary>The versions of the posts that she has read.</summary>
+    /// <summary>The posts that she has read, each identified by its version in the thread's stream.</summary>
     private Versions readVersions;
 
     private DateOnly today;
+
+    /// <summary>The cards and notes that appear between posts, each with the post that it follows.</summary>
     private (PostId After, PostInsert Insert)[] inserts = [];
 
     /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
-    /// <param name="latest">How many of the latest posts it opens with.</param>
+    /// <param name="latest">How many of the latest posts the discussion opens with.</param>
     public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readVersions, bool isPage, int latest)
     {
         View = view;
@@ -37,10 +42,10 @@ internal sealed class DiscussionModel
         IsLong = view.Posts.Count > PostsOnAScreen;
         var hasReadNothing = readVersions.Runs.IsEmpty;
         OpensOnOverview = IsLong && hasReadNothing && !HasWritten;
-        allPosts = PostWindow.AtEnd(view.Posts.Count, latest);
-        Unread = new UnreadPosts(view, readVersions, viewer.Member, allPosts.From);
-        if (isPage && Unread.FirstNew is { } first)
-            allPosts.Include(view.Find(first)!.Number - 1);
+        unfilteredWindow = PostWindow.AtEnd(view.Posts.Count, latest);
+        Unread = new UnreadPosts(view, readVersions, viewer.Member, unfilteredWindow.From);
+        if (isPage && Unread.FirstNew is { } firstUnread)
+            unfilteredWindow.Include(IndexOf(view.Find(firstUnread)!));
 
         var withoutRights = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, Opened: []);
         RowState = withoutRights.WithRights(viewer.Profile, view, isPage);
@@ -53,7 +58,7 @@ internal sealed class DiscussionModel
     /// <summary>The reader, with her profile.</summary>
     public Viewer Viewer { get; private set; }
 
-    /// <summary>The state of the rows for her: her rights in them, and what she has opened or was refused.</summary>
+    /// <summary>The reader's own state in the posts' rows: her rights, the parts that she has opened, and her refusals.</summary>
     public PostReader RowState { get; private set; }
 
     public UnreadPosts Unread { get; }
@@ -61,7 +66,7 @@ internal sealed class DiscussionModel
     public PostFilter Filter { get; private set; } = PostFilter.None;
     public ThreadProgress? Progress { get; private set; }
 
-    /// <summary>True if there was more than a screen of posts when the visit began. A short discussion has staff's analysis on top.</summary>
+    /// <summary>True if there was more than a screen of posts when the visit began. If not, staff's analysis is on top.</summary>
     public bool IsLong { get; }
 
     /// <summary>True on her first visit to a long discussion. A phone then shows the state of the argument before its posts.</summary>
@@ -79,35 +84,35 @@ internal sealed class DiscussionModel
     /// <summary>True while the last post is on her screen. Only then are old posts dropped from the page as new ones come.</summary>
     public bool IsEndInSight { get; set; } = true;
 
-    /// <summary>False for those who serve the group without a vote.</summary>
+    /// <summary>True if the reader may take a stance. People who serve the group without a vote may not.</summary>
     public bool TakesStance => ThreadRights.MayTakeStance(Viewer.Profile, View.Head!.Group);
 
     public Stance OwnStance => View.StanceForPostBy(Viewer);
 
-    public PostWindow Window => filtered?.Window ?? allPosts;
+    public PostWindow Window => filtered?.Window ?? unfilteredWindow;
 
-    /// <summary>Null while nothing is filtered.</summary>
+    /// <summary>How many posts match the filter. Null while no filter is set.</summary>
     public int? Matches => filtered?.Window.Count;
 
     public bool IsFiltered => filtered is not null;
 
-    public PostList Posts => filtered is null ? PostList.Of(View, allPosts, today) : new(View, filtered.Shown, today);
+    public PostList Posts => filtered is null ? PostList.Of(View, unfilteredWindow, today) : new(View, filtered.Shown, today);
 
-    /// <summary>Moves on to a later view. Returns what a screen reader should say of others' new posts, if there are any.</summary>
+    /// <summary>Moves on to a later view. Returns a screen reader's announcement of other people's new posts, or null.</summary>
     public string? Apply(ThreadView newView, Viewer newViewer, DateOnly day)
     {
         var added = NewPosts.Between(View, newView);
-        var hasOtherChanges = newView.LastNonPostVersion != View.LastNonPostVersion || newViewer != Viewer;
+        var hasNonPostChanges = newView.LastNonPostVersion != View.LastNonPostVersion || newViewer != Viewer;
         View = newView;
         Viewer = newViewer;
         today = day;
 
         HasWritten |= added.HasOneBy(Viewer.Member);
-        allPosts.Follow(View.Posts.Count, IsEndInSight && !IsFiltered);
+        unfilteredWindow.Follow(View.Posts.Count, isEndInSight: IsEndInSight && !IsFiltered);
         filtered?.Follow(View, IsEndInSight);
-        if (hasOtherChanges || added.HasQuestion)
+        if (hasNonPostChanges || added.HasQuestion)
             RowState = RowState.WithRights(Viewer.Profile, View, isPage);
-        if (hasOtherChanges)
+        if (hasNonPostChanges)
             PlaceInserts();
         return added.AnnouncementFor(Viewer.Member);
     }
@@ -119,7 +124,7 @@ internal sealed class DiscussionModel
         filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, readVersions);
     }
 
-    /// <summary>The post whose row holds what an address's anchor names: "post-a1", "number-12", "latest" or "card-poll-1".</summary>
+    /// <summary>The post that a URL's anchor leads to, such as "post-a1", "number-12", "latest" or "card-poll-1".</summary>
     public PostView? PostAt(string anchor) => anchor.Split('-', 2) switch
     {
         ["post", var id] => View.Find(new PostId(id)),
@@ -130,24 +135,25 @@ internal sealed class DiscussionModel
         _ => null,
     };
 
-    /// <summary>Brings a post onto the page, and ends a filter that hides it.</summary>
+    /// <summary>Brings a post onto the page, and clears the filter if the filter hides the post.</summary>
     public void Show(PostView post)
     {
-        if (filtered?.Include(post) == true)
+        var isShownInFilter = filtered?.Include(post) == true;
+        if (isShownInFilter)
             return;
         SetFilter(PostFilter.None);
-        allPosts.Include(post.Number - 1);
+        unfilteredWindow.Include(IndexOf(post));
     }
 
     public void ShowLatest(int atLeast)
     {
         SetFilter(PostFilter.None);
-        var shownCount = allPosts.To - allPosts.From;
-        allPosts = PostWindow.AtEnd(View.Posts.Count, Math.Max(shownCount, atLeast));
+        var shownCount = unfilteredWindow.To - unfilteredWindow.From;
+        unfilteredWindow = PostWindow.AtEnd(View.Posts.Count, Math.Max(shownCount, atLeast));
         IsEndInSight = true;
     }
 
-    /// <summary>True if fewer posts are unread now.</summary>
+    /// <summary>Marks posts as read. Returns true if fewer posts are unread now.</summary>
     public bool MarkRead(Versions seen)
     {
         readVersions = readVersions.With(seen.Runs);
@@ -184,7 +190,7 @@ internal sealed class DiscussionModel
         };
     }
 
-    /// <summary>Shows what came of a button's command.</summary>
+    /// <summary>Shows the outcome of a button's command.</summary>
     public void Note(AnsweredPress answered)
     {
         var refusal = answered.Refusal;
@@ -220,7 +226,7 @@ internal sealed class DiscussionModel
             CloseForm();
     }
 
-    /// <summary>The stance that an edit may put on her post: her own, if it has changed since. None if there is none to offer.</summary>
+    /// <summary>The stance that the editor offers to put on her post: her current one if the post shows another, or else None.</summary>
     public Stance StanceToOfferFor(PostView post)
     {
         var isOutOfDate = post.Stance != Stance.Question && post.Stance != OwnStance;
@@ -243,10 +249,13 @@ internal sealed class DiscussionModel
         RowState = RowState with { Refusals = refusals };
     }
 
+    /// <summary>Posts are numbered from 1, and a window counts from 0.</summary>
+    private static int IndexOf(PostView post) => post.Number - 1;
+
     /// <summary>The card of a motion or poll, such as "poll-1", is in the row of the post before it.</summary>
     private PostView? PostBeforeCard(string name)
     {
-        var card = View.Cards.FirstOrDefault(asked => asked.Question == GroupQuestion.Parse(name));
+        var card = View.Cards.FirstOrDefault(candidate => candidate.Question == GroupQuestion.Parse(name));
         return card.After is { } post ? View.Find(post) : null;
     }
 
@@ -266,7 +275,7 @@ internal sealed class DiscussionModel
         return isNewStanceChosen ? chosen : post.Stance;
     }
 
-    /// <summary>Inserts the cards of motions and polls, and notes of events, between the posts. Equal ones aren't redrawn.</summary>
+    /// <summary>Puts the cards of motions and polls, and notes of events, between the posts. Unchanged inserts aren't redrawn.</summary>
     private void PlaceInserts()
     {
         var newInserts = isPage ? PostInsert.In(View, Progress?.Results ?? []).ToArray() : [];

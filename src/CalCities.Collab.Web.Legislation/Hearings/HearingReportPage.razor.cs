@@ -10,18 +10,27 @@ namespace CalCities.Collab.Hearings;
 /// <summary>The page from which someone in the room reports a hearing, and staff confirm or take back the reports.</summary>
 public sealed partial class HearingReportPage : LiveComponent
 {
-    /// <summary>Each position that is shown watches a stream, and an Appropriations hearing can have hundreds of bills.</summary>
+    /// <summary>
+    /// The league's positions are shown only in a hearing with at most this many bills. Each position watches a stream, and an
+    /// Appropriations hearing can have hundreds of bills.
+    /// </summary>
     private const int MaxPositions = 60;
 
     private readonly Sending sending = new();
-    private readonly HashSet<BillId> unfolded = [];
+    private readonly HashSet<BillId> unfoldedBills = [];
+
+    /// <summary>The summary element of each bill's "What happened" section.</summary>
     private readonly Dictionary<BillId, ElementReference> summaries = [];
+
     private Watch<HearingView>? watch;
     private Watch<LegislatureView>? legislature;
     private IndexWatch<HearingList>? hearingsThatDay;
     private IndexWatch<LetterRules>? rules;
     private ImmutableArray<HearingNote> notes = [];
+
+    /// <summary>The desk is the panel of buttons for reporting on one bill.</summary>
     private HearingDesk? desk;
+
     private bool mustFocusDesk;
 
     /// <summary>The bill that the desk reports on.</summary>
@@ -30,7 +39,7 @@ public sealed partial class HearingReportPage : LiveComponent
     /// <summary>The bill that gets the focus after the next rendering, because the button that was pressed in it is gone.</summary>
     private BillId? billToFocus;
 
-    /// <summary>The report that was confirmed or taken back last. The answer is shown below it.</summary>
+    /// <summary>The number of the report that was last confirmed or taken back. The hub's answer appears below that report.</summary>
     private int? lastChangedEntry;
 
     [Parameter, EditorRequired] public required string Id { get; set; }
@@ -41,14 +50,17 @@ public sealed partial class HearingReportPage : LiveComponent
     private HearingId Hearing => new(Id);
     private HearingView View => watch?.View ?? HearingView.Nothing;
     private BillHeard? UpNow => SharedHearing.Of(View).UpNow;
+
+    /// <summary>The next bill that waits to be heard. Null until the hearing has its first report.</summary>
     private BillHeard? NextOnceBegun => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
+
     private bool ShowsPositions => View.Bills.Length <= MaxPositions;
     private LetterRules Rules => rules?.Result ?? LetterRules.Initial;
     private DateTimeOffset Now => Clock.GetUtcNow();
     private DateOnly Today => California.Day(Now);
     private bool MayManage => watch?.Viewer is { } viewer && HearingRights.MayManage(viewer.Profile);
 
-    /// <summary>True once the hearing and the deadlines for letters are read. Before that, the page states neither.</summary>
+    /// <summary>True once both the hearing and the deadlines for letters have loaded. Until then, the page shows neither.</summary>
     private bool IsKnown
     {
         get
@@ -72,7 +84,7 @@ public sealed partial class HearingReportPage : LiveComponent
         }
     }
 
-    /// <summary>The committee's name from the list of hearings, or else the best that the hearing itself has.</summary>
+    /// <summary>The committee's name from the list of hearings, or else a name made from the hearing's own view or id.</summary>
     private string Name
     {
         get
@@ -89,12 +101,14 @@ public sealed partial class HearingReportPage : LiveComponent
     }
 
     /// <summary>Null unless staff have confirmed the committee's members for this session.</summary>
-    private HearingMembers? Members => legislature?.View is { } known ? HearingMembers.Of(Hearing, View, known.Lookup()) : null;
+    private HearingMembers? Members => legislature?.View is { } loaded ? HearingMembers.Of(Hearing, View, loaded.Lookup()) : null;
 
-    private CommitteeRoster? Roster => legislature?.View is { } known ? HearingMembers.RosterOf(Hearing, View, known.Lookup()) : null;
+    /// <summary>The committee's list of members, even if staff haven't confirmed it.</summary>
+    private CommitteeRoster? Roster => legislature?.View is { } loaded ? HearingMembers.RosterOf(Hearing, View, loaded.Lookup()) : null;
 
     protected override async Task Follow()
     {
+        // IsReal says that the id is well formed, so that its day and house can be read.
         if (!Hearing.IsReal)
             return;
 
@@ -126,14 +140,15 @@ public sealed partial class HearingReportPage : LiveComponent
 
     private async Task ReadNotes() => notes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
 
+    /// <summary>To strike a report is to take it back.</summary>
     private bool MayStrike(HearingEntry entry) => watch?.Viewer is { } viewer && HearingRights.MayStrike(viewer, entry);
 
-    /// <summary>A bill's reports unfold when it comes up, and then stay so, since someone may be writing a note in them.</summary>
+    /// <summary>A bill's reports expand when the bill comes up, and stay expanded, since someone may be writing a note there.</summary>
     private bool IsUnfolded(BillHeard heard, BillHeard? upNow)
     {
         if (heard == upNow)
-            unfolded.Add(heard.Bill);
-        return unfolded.Contains(heard.Bill);
+            unfoldedBills.Add(heard.Bill);
+        return unfoldedBills.Contains(heard.Bill);
     }
 
     private void Choose(BillId bill)
@@ -146,15 +161,15 @@ public sealed partial class HearingReportPage : LiveComponent
     private Task<Outcome> Report(CommandId id, HearingCommand command) => Execute(Hearing, id, command);
 
     private Task Confirm(BillId bill, HearingEntry entry) =>
-        ChangeEntry(bill, entry, new HearingCommand.Confirm(entry.Entry), "Confirmed.");
+        ChangeEntry(bill, entry, new HearingCommand.Confirm(entry.Entry), doneMessage: "Confirmed.");
 
     private Task TakeBack(BillId bill, HearingEntry entry) =>
-        ChangeEntry(bill, entry, new HearingCommand.Strike(entry.Entry), "Taken back.");
+        ChangeEntry(bill, entry, new HearingCommand.Strike(entry.Entry), doneMessage: "Taken back.");
 
-    private async Task ChangeEntry(BillId bill, HearingEntry entry, HearingCommand command, string done)
+    private async Task ChangeEntry(BillId bill, HearingEntry entry, HearingCommand command, string doneMessage)
     {
         lastChangedEntry = entry.Entry;
-        var isRecorded = await sending.Send(command, Report, done);
+        var isRecorded = await sending.Send(command, Report, doneMessage);
         if (isRecorded)
             billToFocus = bill;
     }

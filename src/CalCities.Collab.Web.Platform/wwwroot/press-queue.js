@@ -5,32 +5,35 @@ import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
 
 /**
  * @typedef {object} Press
- * @property {any} command What is sent. A sender can set its `refusal`. It then holds the queue until the person decides.
+ * @property {any} command The command to send. If a sender sets the command's `refusal`, the queue waits until the person
+ *   decides what to do.
  * @property {number} at When it was pressed.
  * @property {string} [name] What messages call it, such as "Your post".
- * @property {string} [page] The address that sends it when it is opened, if the person has left.
- * @property {string} [subject] The thing that it sets, such as one poll's answer. It supersedes earlier presses on that, whose
- *   ids its command lists as `earlier`.
- * @property {any} [source] What the script that queued it needs to show it as waiting. It isn't sent.
+ * @property {string} [page] The URL of the page that can send the press, for a person who has left that page.
+ * @property {string} [subject] What the press sets, such as one poll's answer. A press supersedes earlier presses on the same
+ *   subject, and its command lists their ids as `earlier`.
+ * @property {any} [source] Data that the queuing script needs in order to show the press as waiting. The data isn't sent.
  */
 
 /**
  * @callback Send
- * @param {Press[]} presses Those that wait, oldest first.
- * @returns {Promise<number>} How many of the first ones the hub recorded or refused.
+ * @param {Press[]} presses The waiting presses, oldest first.
+ * @returns {Promise<number>} How many presses, counted from the oldest, the hub recorded or refused.
  */
 
+/** How long a queue waits before it resends an unanswered press. All durations here are in milliseconds. */
 export const resendEvery = 5000;
 
 /** Someone who calls a roll goes on to the next name at once, and must soon see that an entry is stuck. */
 const resendRollEvery = 1000;
 
 /** A page tries to reconnect for this long. Later, the person would not expect her press to be sent. */
-const resendFor = 30 * 60_000;
+const giveUpAfter = 30 * 60_000;
 
-/** PressKnowledge.MaxEarlier has the same value. */
+/** The most superseded presses that a command lists. PressKnowledge.MaxEarlier on the server has the same value. */
 const maxEarlier = 16;
 
+/** A queue's key in the browser's storage is this prefix, which has the member's id, and then the queue's place. */
 const keyPrefix = `${unansweredPrefix}${document.documentElement.dataset.member} `;
 
 /** Makes a command's id. */
@@ -39,12 +42,15 @@ export function newId() {
     return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** True once a press should be given up. The device's clock may also have been set back. @param {Press} press */
-export const isLate = press => Math.abs(Date.now() - press.at) > resendFor;
+/**
+ * True once a press is too old to send. Math.abs covers a device whose clock was set back.
+ * @param {Press} press
+ */
+export const isLate = press => Math.abs(Date.now() - press.at) > giveUpAfter;
 
 /** The presses for one place, such as a meeting's ballot or a writing box. The window gets the event "presses" at each change. */
 export class PressQueue {
-    /** @type {Send | null} */
+    /** The sender, which is null until one connects. @type {Send | null} */
     send = null;
     isSending = false;
 
@@ -65,7 +71,7 @@ export class PressQueue {
     constructor(place) {
         this.key = keyPrefix + place;
 
-        // An earlier release stored a single press, and no list.
+        // An earlier release stored a single press instead of a list, and flat() below accepts both.
         const stored = storedDraft(this.key).read() ?? [];
         /** @type {Press[]} */
         this.waiting = [stored].flat();
@@ -97,7 +103,7 @@ export class PressQueue {
         this.deliver();
     }
 
-    /** @param {string} subject */
+    /** The ids of the presses that a new press on this subject supersedes. @param {string} subject */
     earlierIds(subject) {
         const last = this.latest.get(subject);
         return last ? [...last.earlier, last.id].slice(-maxEarlier) : [];
@@ -112,11 +118,11 @@ export class PressQueue {
         };
     }
 
-    /** @param {Press[]} presses */
+    /** Replaces the waiting presses, both here and in the browser's storage. @param {Press[]} presses */
     store(presses) {
         this.waiting = presses;
 
-        // If the storage is full, the presses last as long as the page. Older ones must not be sent in their place.
+        // If the storage is full, the presses last only as long as the page. The stored list is then removed, since it is out of date.
         const stored = storedDraft(this.key);
         const isStored = presses.length > 0 && stored.write(presses);
         if (!isStored) stored.remove();
@@ -131,7 +137,7 @@ export class PressQueue {
         if (paired && !paired.isStalled) paired.deliver();
     }
 
-    /** The presses that may be sent now: those made no later than the paired queue's oldest. */
+    /** The presses that may be sent now: all that were made no later than the paired queue's oldest press. */
     pressesInTurn() {
         const oldestOfPaired = this.pairedQueue?.next;
         if (!oldestOfPaired) return this.waiting;
@@ -179,6 +185,7 @@ export function rollQueueAt(stream) {
     return queue;
 }
 
+// The queues that an earlier page left in this tab's storage are restored.
 for (const key of tabKeys()) {
     if (key.startsWith(keyPrefix)) queueAt(key.slice(keyPrefix.length));
 }

@@ -5,26 +5,30 @@ import { queues } from './press-queue.js';
 /** @typedef {import('./press-queue.js').PressQueue} PressQueue */
 
 /** The queues that had no sender at the last check. @type {Set<PressQueue>} */
-const stranded = new Set();
+const strandedAtLastCheck = new Set();
 
 /** The message that is shown for a queue. @type {Map<PressQueue, HTMLElement>} */
 const messages = new Map();
 
 /** @param {PressQueue} queue */
 function isStranded(queue) {
+    // The first look is the prerendered page, which is removed once the circuit has drawn the live one.
     const isPageLoading = !!document.getElementById('first-look');
     return queue.waiting.length > 0 && !queue.send && !queue.isSending && !isPageLoading;
 }
 
 /** @param {PressQueue} queue */
 function showMessage(queue) {
-    const [{ name = 'A press', page }, ...others] = queue.waiting;
-    const what = others.length ? `${name} and ${others.length} more are` : `${name} is`;
-    const note = notify(`${what} not confirmed yet.`, { 'Stop trying': () => queue.store([]) });
+    const [oldest, ...others] = queue.waiting;
+    const { name = 'A press', page } = oldest;
+    const subjectAndVerb = others.length ? `${name} and ${others.length} more are` : `${name} is`;
+    const clearQueue = () => queue.store([]);
+    const note = notify(`${subjectAndVerb} not confirmed yet.`, { 'Stop trying': clearQueue });
     if (!page) return note;
 
     const link = create('a', { href: page, target: '_top', className: 'btn', textContent: 'Open its page to send it' });
-    note.firstChild?.after(link);
+    const sentence = note.firstChild;
+    sentence?.after(link);
     return note;
 }
 
@@ -34,15 +38,16 @@ export function reportStranded() {
         if (!isStranded(queue)) {
             messages.get(queue)?.remove();
             messages.delete(queue);
-            stranded.delete(queue);
-        } else if (!stranded.has(queue)) {
-            stranded.add(queue);
+            strandedAtLastCheck.delete(queue);
+        } else if (!strandedAtLastCheck.has(queue)) {
+            strandedAtLastCheck.add(queue);
         } else if (!messages.has(queue)) {
             messages.set(queue, showMessage(queue));
         }
     }
 }
 
+// The event "presses" means that a queue has changed, so a message may have to be added or removed.
 addEventListener('presses', () => {
-    if (stranded.size) reportStranded();
+    if (strandedAtLastCheck.size) reportStranded();
 });

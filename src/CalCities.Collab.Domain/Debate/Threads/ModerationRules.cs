@@ -1,6 +1,9 @@
 namespace CalCities.Collab.Threads;
 
-/// <summary>The rules of pinning and hiding posts. <see cref="ThreadDecider"/> has already checked who may.</summary>
+/// <summary>
+/// The rules of pinning and hiding posts. <see cref="ThreadDecider"/> has already checked the sender's rights.
+/// A command that asks for what is already so is accepted without an event, except for hiding a post twice.
+/// </summary>
 internal static class ModerationRules
 {
     public static Decision<ThreadEvent> Pin(ThreadBook book, ThreadCommand.Pin c, Actor.Person by)
@@ -40,6 +43,8 @@ internal static class ModerationRules
             return ThreadRefusals.BadReason;
 
         var hidden = new ThreadEvent.Hidden(c.Id, ThreadDecider.BylineOf(book, by), reason);
+
+        // A brief summarizes the debate for a meeting's agenda, and must not go on citing a hidden post.
         var briefWithdrawals = SubmissionRules.WithdrawBriefsCiting(book, c.Id);
         return Decision<ThreadEvent>.Accept([hidden, .. briefWithdrawals]);
     }
@@ -48,6 +53,8 @@ internal static class ModerationRules
     {
         if (book[c.Id] is not { } post)
             return ThreadRefusals.NoSuchPost;
+
+        // A post stays hidden while its text is withheld, or while a request to withhold the text is pending.
         if (WithholdingRules.ValidateShowing(book, c.Id) is { } refusal)
             return refusal;
         if (post.State != PostState.Hidden)

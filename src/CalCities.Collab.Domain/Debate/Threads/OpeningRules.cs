@@ -12,11 +12,14 @@ internal static class OpeningRules
             return ThreadRefusals.NoSuchGroup;
         if (!ThreadRights.MayWrite(by.Profile, c.Group))
             return ThreadRefusals.NoSeat;
-        var bill = c.Bill is { } id ? context.GetFact<BillFact>(id.Stream) : null;
-        if (bill?.ValidateNotRenumbered() is { } renumbered)
-            return renumbered;
+
+        // A thread need not be about a bill.
+        var bill = c.Bill is { } billId ? context.GetFact<BillFact>(billId.Stream) : null;
+        if (bill?.ValidateNotRenumbered() is { } refusal)
+            return refusal;
         if (c.Bill is not null && bill is null)
             return ThreadRefusals.NoSuchBill;
+
         var title = PlainText.Line(c.Title);
         if (!PlainText.Fits(title, ThreadDecider.MaxTitleLength))
             return ThreadRefusals.BadTitle;
@@ -30,6 +33,7 @@ internal static class OpeningRules
         if (c.FirstPost is null)
             return opened;
 
+        // The first post is checked against the state that the thread will have. If the post is refused, no thread is opened.
         var book = ThreadFold.NewBook(opened, by.Member);
         var firstPost = PostRules.Post(book, c.FirstPost, by, context);
         if (firstPost.Refusal is not null)
@@ -40,18 +44,20 @@ internal static class OpeningRules
     /// <summary>Closing a thread that is already closed can still change its stated outcome.</summary>
     public static Decision<ThreadEvent> Close(DiscussionThread state, ThreadCommand.Close c, Actor.Person by)
     {
-        var closed = state as DiscussionThread.Closed;
+        var alreadyClosed = state as DiscussionThread.Closed;
         var hasOutcome = c.Outcome is not null;
         var outcome = PlainText.Line(c.Outcome);
         if (outcome.Length > ThreadDecider.MaxOutcomeLength)
             return ThreadRefusals.OutcomeTooLong;
-        if (hasOutcome && closed is not null && Edits.WouldOverwrite(c.Replaces, closed.Outcome, outcome))
+
+        // Replaces is the outcome that the sender saw. Someone else may have saved another since.
+        if (hasOutcome && alreadyClosed is not null && Edits.WouldOverwrite(c.Replaces, alreadyClosed.Outcome, outcome))
             return Edits.SavedMeanwhile;
 
         var byline = ThreadDecider.BylineOf(ThreadDecider.BookOf(state), by);
-        var earlierOutcome = closed?.Outcome ?? "";
+        var earlierOutcome = alreadyClosed?.Outcome ?? "";
         ImmutableArray<ThreadEvent> events = [];
-        if (closed is null)
+        if (alreadyClosed is null)
             events = events.Add(new ThreadEvent.Closed(byline));
         if (hasOutcome && outcome != earlierOutcome)
             events = events.Add(new ThreadEvent.OutcomeStated(byline, outcome));

@@ -17,7 +17,7 @@ internal static class PostRules
             return badParent;
         if (c.Quote is { } quote && !IsQuotable(book, quote))
             return ThreadRefusals.BadQuote;
-        if (c.Stance != Stance.None && StanceRules.ValidateRight(book, by) is { } noRight)
+        if (c.Stance != Stance.None && StanceRules.ValidateMayTakeStance(book, by) is { } noRight)
             return noRight;
 
         var refusal = ValidateBody(body)
@@ -47,6 +47,8 @@ internal static class PostRules
             return ThreadRefusals.NoSuchPost;
         if (ValidateChange(post, by) is { } unchangeable)
             return unchangeable;
+
+        // RevisionLengths has the length of the original text, and then one length for each edit.
         if (post.RevisionLengths.Length > ThreadDecider.MaxEdits)
             return ThreadRefusals.TooManyEdits;
         var latestRevision = post.RevisionLengths.Length - 1;
@@ -59,15 +61,15 @@ internal static class PostRules
         if (mentioned.Length > ThreadDecider.MaxMentions)
             return ThreadRefusals.TooManyMentions;
 
-        // A mention that stays in the text holds, whatever became of that person's office or seat.
-        var kept = post.Mentions.RemoveAll(mention => !mentioned.Contains(mention.Member) || !AppearsIn(body, mention));
-        var added = mentioned.RemoveAll(member => kept.Any(mention => mention.Member == member));
+        // A mention that stays in the text isn't checked again, even if that person has since lost her office or seat.
+        var keptMentions = post.Mentions.RemoveAll(mention => !mentioned.Contains(mention.Member) || !AppearsIn(body, mention));
+        var newlyMentioned = mentioned.RemoveAll(member => keptMentions.Any(mention => mention.Member == member));
         var refusal = ValidateBody(body)
-            ?? ValidateMentions(book, body, added, context)
+            ?? ValidateMentions(book, body, newlyMentioned, context)
             ?? ThreadDecider.ValidateNotAnsweringColleague(context, mentioned);
         if (refusal is not null)
             return refusal;
-        return new ThreadEvent.Edited(c.Id, body, [.. kept, .. ToMentions(added, context)]) { Stance = c.Stance };
+        return new ThreadEvent.Edited(c.Id, body, [.. keptMentions, .. ToMentions(newlyMentioned, context)]) { Stance = c.Stance };
     }
 
     public static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.Withdraw c, Actor.Person by)
@@ -79,6 +81,7 @@ internal static class PostRules
         if (ValidateChange(post, by) is { } refusal)
             return refusal;
 
+        // A brief summarizes the debate for a meeting's agenda, and must not go on citing a withdrawn post.
         var briefWithdrawals = SubmissionRules.WithdrawBriefsCiting(book, c.Id);
         return Decision<ThreadEvent>.Accept([new ThreadEvent.Withdrawn(c.Id), .. briefWithdrawals]);
     }
@@ -149,11 +152,11 @@ internal static class PostRules
     {
         if (c.During is not { IsAcceptable: true } meeting)
             return false;
-        var room = context.GetFact<RoomFact>(meeting.Stream);
-        return room is not null && room.IsUnderWayFor(book.About.Group);
+        var meetingFact = context.GetFact<RoomFact>(meeting.Stream);
+        return meetingFact is not null && meetingFact.IsUnderWayFor(book.About.Group);
     }
 
-    /// <summary>A post answers those whom it replies to, quotes or mentions.</summary>
+    /// <summary>The members whom a post replies to, quotes or mentions.</summary>
     private static ImmutableArray<MemberId> AnsweredMembers(ThreadBook book, ThreadCommand.Post c, ImmutableArray<MemberId> mentioned)
     {
         ImmutableArray<MemberId> answered = [];

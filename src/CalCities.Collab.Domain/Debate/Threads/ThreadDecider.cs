@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>Checks who may send a command to a thread, and hands the command to its rule. It also has the rules' limits.</summary>
+/// <summary>Checks who may send a command to a thread, and hands the command to its rule. The rules' limits are here too.</summary>
 public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, ThreadEvent>
 {
     /// <summary>A post has room for two thousand words. Its length is in UTF-16 units, as a browser counts it.</summary>
@@ -17,7 +17,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     /// <summary>A quote is a sentence or two; a whole post is linked.</summary>
     public const int MaxQuoteLength = 300;
 
-    /// <summary>Each mention costs a fact to read and a person to notify.</summary>
+    /// <summary>Mentions are limited because each one means reading a member's profile and sending a notice.</summary>
     public const int MaxMentions = 10;
 
     /// <summary>Every revision stays readable on the page, so their number is limited.</summary>
@@ -39,7 +39,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, DecisionContext context)
     {
-        // The hub itself sends this one, when the thread's ballot measure gets another number.
+        // The hub itself sends FollowMeasure, when the thread's ballot measure gets another number.
         if (command is ThreadCommand.FollowMeasure follow)
             return RepairRules.FollowMeasure(state, follow, context);
         if (context.Actor is not Actor.Person by)
@@ -52,7 +52,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         // A write is refused if its sender is recused, or if it would reveal her private membership of a caucus.
         // Clearing her answer to a poll is always allowed.
         var takesBackAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
-        if (!decision.Events.IsEmpty && !takesBackAnswer)
+        var isWrite = !decision.Events.IsEmpty && !takesBackAnswer;
+        if (isWrite)
         {
             var refusal = RecusedWriters.Validate(state, command, by, context)
                 ?? HiddenMembershipRules.Validate(state, command, by, context);
@@ -60,7 +61,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                 return refusal;
         }
 
-        // A press in a browser can arrive after a later press, which it must not undo. The hub sets Knew only on presses.
+        // A press in a browser can arrive after a later press, and must not undo the later one.
+        // Knew is what the sender's page knew at the time of the press. Other commands don't have it.
         var isPress = command.Knew is not null;
         if (isPress && state is not DiscussionThread.Unopened)
             return ChoiceRules.RefuseIfSuperseded(BookOf(state), command, by, decision);
@@ -76,21 +78,21 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     {
         foreach (var member in answered)
         {
-            var isColleague = context.IsColleague(member, out var isOnlyWarning);
-            if (isColleague)
+            var isOnSameCouncil = context.IsColleague(member, out var isOnlyWarning);
+            if (isOnSameCouncil)
                 return isOnlyWarning ? ThreadRefusals.AnswersFellowWarning : ThreadRefusals.AnswersFellow;
         }
 
         return null;
     }
 
-    /// <summary>The byline that a person has in this thread's group.</summary>
+    /// <summary>The name, office, city and role under which a person appears in this thread's group.</summary>
     internal static Byline BylineOf(ThreadBook book, Actor.Person by) => Byline.Of(by.Profile, book.About.Group);
 
     internal static ThreadBook BookOf(DiscussionThread state) => state switch
     {
-        DiscussionThread.Open t => t.Book,
-        DiscussionThread.Closed t => t.Book,
+        DiscussionThread.Open open => open.Book,
+        DiscussionThread.Closed closed => closed.Book,
         _ => throw new UnreachableException("A thread that nobody opened keeps nothing."),
     };
 
@@ -133,7 +135,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.SetBill c => RepairRules.SetBill(book, c, by, context),
             ThreadCommand.Move c => RepairRules.Move(book, c, by, context),
             ThreadCommand.CloseAsDuplicate c => RepairRules.CloseAsDuplicate(state, c, by, context),
-            ThreadCommand.Remove { OnlyIfUnused: true } when IsUsed(book) => RepairRefusals.NotEmpty,
+            ThreadCommand.Remove { OnlyIfUnused: true } when HaveOthersTakenPart(book) => RepairRefusals.NotEmpty,
             ThreadCommand.Remove => RepairRules.Remove(state, by),
             ThreadCommand.StopAsking c => AskingRules.Stop(book, c, by),
             ThreadCommand.RequestWithholding c => WithholdingRules.Request(book, c, by),
@@ -153,6 +155,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.Propose c => ProposalRules.Propose(book, c, by, context),
             ThreadCommand.Reword c => ProposalRules.Reword(book, c, by, context),
             ThreadCommand.RestoreProposal c => ProposalRules.Restore(book, c, by),
+
+            // To "sound" is to say whether one could support a proposed motion.
             ThreadCommand.Sound c => ProposalRules.Sound(book, c, by, context),
             ThreadCommand.SuggestChange c => SuggestionRules.Suggest(book, c, by, context),
             ThreadCommand.AcceptChange c => SuggestionRules.Accept(book, c, by, context),
@@ -193,6 +197,6 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         return null;
     }
 
-    /// <summary>A thread is used once someone other than its starter has written, answered or taken a stance in it.</summary>
-    private static bool IsUsed(ThreadBook book) => book.Writers.Any(writer => writer != book.OpenedBy.Value);
+    /// <summary>Taking part means writing, answering or taking a stance. The thread's starter doesn't count.</summary>
+    private static bool HaveOthersTakenPart(ThreadBook book) => book.Writers.Any(writer => writer != book.OpenedBy.Value);
 }

@@ -2,21 +2,25 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The parts of a meeting, each of which has a fold of its own.</summary>
+/// <summary>The parts of a meeting, each of which has its own fold to apply events.</summary>
 [Flags]
 internal enum Parts
 {
     None = 0,
     Agenda = 1,
     Roll = 2,
+
+    /// <summary>What is before the meeting: its current item, motions, points of order and nominations.</summary>
     Business = 4,
     Speakers = 8,
     Votes = 16,
     Minutes = 32,
 
-    /// <summary>The meeting as a whole is planned, sits or ends.</summary>
+    /// <summary>The stage of the meeting as a whole, such as scheduled, in session or adjourned.</summary>
     Lifecycle = 64,
     Absences = 128,
+
+    /// <summary>The record of a meeting that was held without the hub and is entered afterward.</summary>
     LateRecord = 256,
 
     /// <summary>These four parts make up a <see cref="Meetings.Session"/>.</summary>
@@ -28,7 +32,7 @@ internal static class MeetingParts
 {
     public static bool HasAny(this Parts parts, Parts wanted) => (parts & wanted) != Parts.None;
 
-    public static Parts ChangedBy(MeetingEvent happened) => happened switch
+    public static Parts ChangedBy(MeetingEvent meetingEvent) => meetingEvent switch
     {
         Scheduled or Cancelled or RollOpened or RollClosed => Parts.Lifecycle,
         Adjourned => Parts.Business | Parts.Speakers | Parts.Lifecycle,
@@ -66,10 +70,12 @@ internal static class MeetingParts
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
         LateRecordConfirmed => Parts.LateRecord | Parts.Lifecycle,
         LateRecordEnded => Parts.Lifecycle,
+
+        // These events change none of the parts above.
         ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or OfficesSettled => Parts.None,
         Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
 
-        // These events are only news for other streams.
+        // These events are recorded only so that policies can pass them on to other streams.
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,
     };
 }

@@ -4,19 +4,22 @@ using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>The rules for what one person reports from the room.</summary>
+/// <summary>
+/// The rules for what one person reports from a hearing's room. A <see cref="Moment"/> is what happened, such as a bill coming up or
+/// passing. A <see cref="RollMark"/> is one legislator's vote. A round numbers a bill's roll calls, since a bill can be reconsidered.
+/// </summary>
 internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Person by, DecisionContext context)
 {
     /// <summary>The largest committee, Assembly Budget, has about 30 members.</summary>
-    private const int LargestCommittee = 40;
+    private const int MaxCommitteeSeats = 40;
 
-    /// <summary>The committee's members are null where the hub has no confirmed list of them.</summary>
+    /// <summary>The committee's members. Null if the hub has no confirmed list of them.</summary>
     private readonly HearingMembers? members = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
 
     private readonly bool isStaff = HearingRights.MayManage(by.Profile);
     private readonly Byline byline = Byline.Of(by.Profile, GroupId.Board);
 
-    private bool IsFull => state.LastEntry >= HearingDecider.MaxEntries;
+    private bool IsAtEntryLimit => state.LastEntry >= HearingDecider.MaxEntries;
 
     public Decision<HearingEvent> Report(HearingCommand.Report c)
     {
@@ -34,8 +37,8 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return refusal;
         if (state.Find(c.Bill) is not { } bill)
             return HearingRefusals.NotListed;
-        if (ValidateRoll(bill, c.Round) is { } noRoll)
-            return noRoll;
+        if (ValidateRoll(bill, c.Round) is { } rollRefusal)
+            return rollRefusal;
         var legislator = members!.All.FirstOrDefault(member => member.Key == c.Member);
         if (legislator is null || !Enum.IsDefined(c.Ballot))
             return HearingRefusals.NotOnCommittee;
@@ -49,11 +52,13 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         var isConfirmation = isStaff && earlierMark is { IsByStaff: false } && !bill.IsDone;
         if (c.Ballot == earlierBallot && !isConfirmation)
             return Decision<HearingEvent>.Accept();
+
+        // Once a bill has its result, votes can be entered only to add names to a result that was reported as totals.
         if (bill.IsDone && !bill.LacksNames())
             return HearingRefusals.ResultIsIn;
         if (earlierMark is { IsByStaff: true } && !isStaff)
             return HearingRefusals.NotYours;
-        if (state.MarkCount >= HearingDecider.MaxMarks || IsFull)
+        if (state.MarkCount >= HearingDecider.MaxMarks || IsAtEntryLimit)
             return HearingRefusals.TooMuch;
 
         var marked = new HearingEvent.VoteMarked(c.Bill, mark, byline);
@@ -65,21 +70,23 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         return Decision<HearingEvent>.Accept(rollOpened, marked);
     }
 
-    /// <summary>Reports the votes that were entered by name as on call, passed or failed.</summary>
+    /// <summary>Reports a roll call that was entered by name as passed, failed, or on call (held open for absent members).</summary>
     public Decision<HearingEvent> ReportRoll(HearingCommand.ReportRoll c)
     {
         if (ValidateReporter() is { } refusal)
             return refusal;
         if (state.Find(c.Bill) is not { } bill)
             return HearingRefusals.NotListed;
-        if (ValidateRoll(bill, c.Round) is { } noRoll)
-            return noRoll;
+        if (ValidateRoll(bill, c.Round) is { } rollRefusal)
+            return rollRefusal;
         if (c.Moment is not { Kind: MomentKind.OnCall or MomentKind.Passed or MomentKind.Failed } moment)
             return HearingRefusals.BadWords;
 
         var votes = members!.Roll(RollMark.VotesOn(bill));
         var ayes = votes.Count(vote => vote.Ballot == Ballot.Aye);
         var noes = votes.Count(vote => vote.Ballot == Ballot.No);
+
+        // The command has the totals that its sender saw. Another reporter may have entered a vote since.
         if (moment.Ayes != ayes || moment.Noes != noes)
             return HearingRefusals.RollChanged;
         if (ayes + noes == 0)
@@ -115,11 +122,11 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         return bill.Round != round ? HearingRefusals.RollChanged : null;
     }
 
-    private Decision<HearingEvent> AddReport(BillHeard bill, Moment? typed, ImmutableArray<MemberVote>? votes)
+    private Decision<HearingEvent> AddReport(BillHeard bill, Moment? submitted, ImmutableArray<MemberVote>? votes)
     {
-        if (typed is null || !Enum.IsDefined(typed.Kind))
+        if (submitted is null || !Enum.IsDefined(submitted.Kind))
             return HearingRefusals.BadWords;
-        var moment = typed with { Words = PlainText.Line(typed.Words) };
+        var moment = submitted with { Words = PlainText.Line(submitted.Words) };
         if (moment.Words.Length > HearingDecider.MaxWordsLength)
             return HearingRefusals.BadWords;
         if (ValidateCount(moment) is { } wrongCount)
@@ -130,12 +137,12 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
 
         if (bill.Last is { } last)
         {
-            // A result that came as totals can be reported once more with the names. It keeps its words unless new ones come.
+            // A result that was reported as totals can be reported again with names. The earlier words stay unless new ones are given.
             var addsNames = votes is not null && bill.LacksNames() && IsSameCount(last.Moment, moment);
-            if (addsNames && !IsFull)
+            if (addsNames && !IsAtEntryLimit)
                 return CreateCountedReport(bill, moment.Words == "" ? last.Moment : moment, votes);
 
-            // A repeated report changes nothing, but from staff it confirms the first.
+            // A repeated report changes nothing, except that a repeat by staff confirms the first report.
             if (IsRepeat(bill, last.Moment, moment))
                 return isStaff ? HearingResultRules.Confirm(state, last.Entry, byline) : Decision<HearingEvent>.Accept();
         }
@@ -145,12 +152,12 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.NothingToReconsider;
         if (!isReconsideration && bill.IsDone)
             return HearingRefusals.ResultIsIn;
-        if (IsFull)
+        if (IsAtEntryLimit)
             return HearingRefusals.TooMuch;
         return CreateCountedReport(bill, moment, votes);
     }
 
-    /// <summary>A report that a bill is up is no repeat if another bill was up in between.</summary>
+    /// <summary>A second report that a bill is up isn't a repeat if another bill was up in between.</summary>
     private bool IsRepeat(BillHeard bill, Moment last, Moment moment)
     {
         if (last != moment)
@@ -178,6 +185,8 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.TooFewAyes;
         if (members is null)
             return null;
+
+        // Needed is a majority of the committee's seats.
         if (moment.Kind == MomentKind.Passed && ayes < members.Needed)
             return HearingRefusals.NoMajority(members.Needed, seats);
 
@@ -193,7 +202,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     {
         if (hearing.IsFloor)
             return District.SeatsIn(Enum.Parse<Chamber>(hearing.House));
-        return members?.Seats ?? LargestCommittee;
+        return members?.Seats ?? MaxCommitteeSeats;
     }
 
     private HearingEvent.Reported CreateCountedReport(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes)

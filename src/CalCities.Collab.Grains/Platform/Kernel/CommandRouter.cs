@@ -1,8 +1,9 @@
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
-/// Makes one attempt to deliver a command for the <see cref="CommandDispatcher"/>. It reads the facts that the command needs,
-/// asks the vetoes, and hands the command to its grain: through a check, through the open-meeting guard, or directly.
+/// Makes one attempt to deliver a command for the <see cref="CommandDispatcher"/>. The router reads the facts that the command
+/// needs, gives each veto a chance to refuse, and hands the command to its grain: through a check, through the open-meeting guard,
+/// or directly.
 /// </summary>
 internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guard, IEnumerable<ICommandCheck> checks)
     : IGuardDispatcher
@@ -12,7 +13,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         where TCommand : class, ICommand
     {
         // A command's "needs" are the streams whose facts its decider reads. They are read in up to three rounds.
-        // First comes the target's own fact, if it names further streams. A thread's fact names its group, for example.
+        // First comes the target's own fact, if the command needs the streams that it names. A thread's fact names its group.
         var needsTarget = command.NeedsParents || command.ShowsSendersName;
         var target = needsTarget ? await grains.GetFact(to) : null;
 
@@ -37,7 +38,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
             if (refusal is null)
                 continue;
 
-            // The decider's own answer comes first, so that a veto tells nothing to someone who may not send the command.
+            // The decider's own answer comes first, so that a veto reveals nothing to someone who may not send the command.
             // A dry run records nothing, and returns null if the command would be recorded.
             var decidersAnswer = await delivery.DryRun();
             return decidersAnswer ?? new Outcome.Refused(refusal);
@@ -59,6 +60,7 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         return await delivery.Execute(checkResult: null);
     }
 
+    // The guard calls the next two methods to read facts and to send commands of its own.
     Task<KnownFact> IGuardDispatcher.Ask(StreamId stream) => grains.GetFact(stream);
 
     Task<Outcome> IGuardDispatcher.Send<TCommand>(StreamId to, CommandId id, TCommand command, Actor.Policy policy) =>
@@ -71,11 +73,11 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         return [.. facts];
     }
 
-    /// <summary>A policy waits for appends that are under way, because its facts must include the event that it follows.</summary>
+    /// <summary>A policy waits for appends that are under way, because its facts must include the event that triggered it.</summary>
     private Task<KnownFact> ReadFact(Actor actor, StreamId stream) =>
         actor is Actor.Policy ? grains.GetSettledFact(stream) : grains.GetFact(stream);
 
-    /// <summary>Delivers what a council member says once the open-meeting guard has counted it.</summary>
+    /// <summary>Delivers a council member's command after the open-meeting guard has counted her as taking part in the topic.</summary>
     private async Task<Outcome> DeliverThroughGuard<TCommand>(
         Delivery<TCommand> delivery, Actor.Person person, ConversationTopic topic)
     {
@@ -84,11 +86,12 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
         if (decidersAnswer is not null)
             return decidersAnswer;
 
-        // The guard reserves her a place in her council's conversation, and later confirms or releases it by the outcome.
+        // The guard reserves her a place in her council's conversation, and Settle then confirms or releases that place.
         var entry = await guard.Enter(this, person, topic, delivery.Id);
         if (entry.Stopped is { } guardsAnswer)
             return guardsAnswer;
 
+        // The guard's fact tells the decider which members of her council already take part.
         var facts = entry.Fact is { } factOfColleagues ? delivery.Facts.Add(factOfColleagues) : delivery.Facts;
         var outcome = await delivery.Grain.Execute(delivery.Id, delivery.Command, person, facts);
         if (entry.ToSettle is { } conversation)

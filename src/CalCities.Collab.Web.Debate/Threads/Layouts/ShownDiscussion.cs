@@ -3,7 +3,7 @@ using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads.Layouts;
 
-/// <summary>Everything that one render of a discussion needs. The layouts and their parts draw from this alone.</summary>
+/// <summary>Everything that one render of a discussion needs. The layouts and their parts read nothing else.</summary>
 public sealed class ShownDiscussion
 {
     internal ShownDiscussion(DiscussionModel model, Debater debater, IDiscussionActions actions)
@@ -20,13 +20,15 @@ public sealed class ShownDiscussion
 
     internal IDiscussionActions Actions { get; }
 
+    /// <summary>The state of the page's subscription to the thread.</summary>
     internal LiveState State { get; init; }
+
     internal WhoIsHere Here { get; init; } = WhoIsHere.OnlyTheReader;
 
-    /// <summary>The rows that don't go out as shared HTML: those with a form or a live part, and all of a prerendered page's.</summary>
+    /// <summary>The rows that Blazor draws itself: rows with a form or a live part, and every row of a prerendered page.</summary>
     internal IEnumerable<SharedPost> RowsInMarkup { get; init; } = [];
 
-    /// <summary>The id of the channel that carries the shared rows. Null without a circuit.</summary>
+    /// <summary>The id of the channel that sends all other rows to the browser as shared HTML. Null without a circuit.</summary>
     internal string? RowChannel { get; init; }
 
     /// <summary>Null except on a meeting's page.</summary>
@@ -35,7 +37,7 @@ public sealed class ShownDiscussion
     /// <summary>Why the reader can't take part now, if she is recused in a meeting that is under way.</summary>
     internal Refusal? Recusal { get; init; }
 
-    /// <summary>True if taking part would show her hidden seat to everyone with an account.</summary>
+    /// <summary>True if taking part would reveal her private membership of the group to everyone with an account.</summary>
     internal bool MustConfirmRevealingMembership { get; init; }
 
     internal ThreadView View => Model.View;
@@ -52,21 +54,22 @@ internal interface IDiscussionActions
     /// <summary>Changes the model, and renders the whole discussion.</summary>
     void Change(Action change);
 
-    /// <summary>Sends a draft as a new post, or as the new text of the post that is given.</summary>
+    /// <summary>Sends a draft as a new post, or as the new text of the <paramref name="edited"/> post.</summary>
     Task<Outcome> SendDraft(Draft draft, PostId? edited);
 
     /// <summary>Tells others that she is writing.</summary>
     void SignalWriting();
 
+    /// <summary>Marks posts as read. Each post is identified by its version in the thread's stream.</summary>
     Task MarkRead(Versions seen);
 
     Task MarkUnread();
 }
 
 /// <summary>The people who have the discussion open.</summary>
-/// <param name="Writing">A sentence about those who are typing, or "".</param>
-/// <param name="Faces">The names of the few who are shown by their initials.</param>
+/// <param name="Writing">A sentence that says who is typing, or "".</param>
+/// <param name="Faces">The names of the few people who get an avatar with their initials.</param>
 internal sealed record WhoIsHere(int Count, string Names, string Writing, ImmutableArray<string> Faces)
 {
-    public static WhoIsHere OnlyTheReader { get; } = new(1, "", "", []);
+    public static WhoIsHere OnlyTheReader { get; } = new(Count: 1, Names: "", Writing: "", Faces: []);
 }

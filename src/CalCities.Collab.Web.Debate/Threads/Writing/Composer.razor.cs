@@ -9,27 +9,34 @@ using Microsoft.JSInterop;
 namespace CalCities.Collab.Threads.Writing;
 
 /// <summary>
-/// Where a post is written or edited. The draft belongs to the browser (writing-box.js), which hands it over to be saved, previewed or
-/// posted. What comes from the browser is never trusted to be in order or in bounds.
+/// The box in which a post is written or edited. The browser owns the draft (writing-box.js), and sends it here to be saved, previewed
+/// or posted. Calls from the browser may arrive out of order or exceed the limits, so they are always checked.
 /// </summary>
 public sealed partial class Composer : ScriptComponent
 {
-    /// <summary>The kinds are those of formatting.js, and the ids of their icons.</summary>
+    private const int MaxSearchLength = 60;
+    private const int MinLengthToSearchAllMembers = 3;
+
+    /// <summary>The formatting buttons. A kind is both the format's name in formatting.js and the id of its icon.</summary>
     private static readonly (string Kind, string Name)[] Formats = [("bold", "Bold"), ("list", "Bulleted list"), ("link", "Link")];
 
-    private readonly string id = Guid.NewGuid().ToString("N")[..8];
+    /// <summary>This suffix keeps element ids unique on a page with several boxes.</summary>
+    private readonly string elementIdSuffix = Guid.NewGuid().ToString("N")[..8];
+
     private ElementReference root;
 
-    /// <summary>The key of the draft that the browser handed over last.</summary>
+    /// <summary>The random key of the draft that the browser sent last. The command's id and a new post's id are made from it.</summary>
     private string key = NewKey();
 
-    /// <summary>What the box starts with: the saved draft's text, and the rest as JSON. Null while it is read.</summary>
+    /// <summary>What the box starts with: its text, and the settings for writing-box.js as JSON. Null until the draft has loaded.</summary>
     private (string Text, string Settings)? start;
 
     private Task<bool>? scriptStart;
 
-    private CommandId Command => new($"{(Editing is null ? "post" : $"edit-{Editing.Id}")}-{key}");
+    private CommandId Command => new(Editing is null ? $"post-{key}" : $"edit-{Editing.Id}-{key}");
     private int? LatestRevision => Editing?.Revisions.Length - 1;
+
+    /// <summary>The id of the post that the draft edits or will become.</summary>
     private PostId DraftsPost => Editing?.Id ?? new PostId(key);
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
@@ -37,7 +44,7 @@ public sealed partial class Composer : ScriptComponent
     [Parameter, EditorRequired] public required Readers Readers { get; set; }
     [Parameter, EditorRequired] public required MemberId Me { get; set; }
 
-    /// <summary>Sends a draft: as a new post, or in the place of the post given.</summary>
+    /// <summary>Sends a draft as a new post or, given a post's id, as an edit of that post.</summary>
     [Parameter, EditorRequired] public required Func<Draft, PostId?, Task<Outcome>> Send { get; set; }
 
     /// <summary>Called as she types.</summary>
@@ -46,7 +53,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>The post whose text is being replaced; null for a new post.</summary>
     [Parameter] public PostView? Editing { get; set; }
 
-    /// <summary>What a check box offers to mark the post with: a new one as a question, an edited one with a new stance.</summary>
+    /// <summary>The mark that the checkbox offers: Question for a new post, or the writer's new stance for an edit.</summary>
     [Parameter] public Stance OfferedMark { get; set; } = Stance.Question;
 
     /// <summary>True in a closed discussion. The box then shows only while it holds a text.</summary>
@@ -55,13 +62,13 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>True in the form that starts a discussion.</summary>
     [Parameter] public bool IsFirst { get; set; }
 
-    /// <summary>Whom a new draft begins by mentioning.</summary>
+    /// <summary>The person whose @mention a new draft starts with.</summary>
     [Parameter] public Mention? Addressee { get; set; }
 
     /// <summary>Called when she cancels an edit.</summary>
     [Parameter] public Action? Close { get; set; }
 
-    /// <summary>The thread as the writer sees it, for what is quoted and what is posted already.</summary>
+    /// <summary>Returns the thread as the writer sees it, to look up a quoted post or to check whether a draft was posted.</summary>
     [Parameter] public Func<ThreadView>? LatestView { get; set; }
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
@@ -70,6 +77,8 @@ public sealed partial class Composer : ScriptComponent
     [Inject] private ILogger<Composer> Logger { get; set; } = null!;
 
     private IDraftsAndMarksGrain Drafts => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
+
+    /// <summary>The name under which the draft is saved. A thread has one draft for a new post, and one for each edited post.</summary>
     private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
 
     private (string Box, string Button) Labels => (Editing, IsFirst) switch
@@ -79,13 +88,14 @@ public sealed partial class Composer : ScriptComponent
         _ => ("Write to the group", "Post"),
     };
 
-    /// <summary>Where the post would go. A press carries what this was when it was made.</summary>
+    /// <summary>Who would read the post. A queued press carries the audience that the writer saw when she pressed.</summary>
     private string Audience => $"{Group} {Readers}";
 
-    private string ElementId(string name) => $"{name}-{id}";
+    private string ElementId(string name) => $"{name}-{elementIdSuffix}";
 
     private async Task CancelEdit()
     {
+        // The draft is deleted on the server first, and then in the browser.
         await Drafts.PutAway(Place, Command);
         await CallScript("forget");
         Close?.Invoke();
@@ -106,7 +116,7 @@ public sealed partial class Composer : ScriptComponent
         if (saved is not null)
             key = KeyIn(saved.Command);
 
-        var known = await Mentioned(saved);
+        var mentioned = await Mentioned(saved);
         var settings = new
         {
             place = $"{Me}:{Place}",
@@ -119,7 +129,7 @@ public sealed partial class Composer : ScriptComponent
                 key,
                 revision = saved?.Revision ?? 0,
                 stance = (saved?.Stance ?? Stance.None).ToString(),
-                known = known.Select(person => new[] { person.Name, person.Member.Value }),
+                known = mentioned.Select(person => new[] { person.Name, person.Member.Value }),
                 files = (saved?.Attachments ?? []).Select(Describe),
                 replaces = saved?.Replaces ?? LatestRevision,
                 citation = CitationOf(saved),
@@ -135,13 +145,13 @@ public sealed partial class Composer : ScriptComponent
         if (root.Id is null)
             return Task.CompletedTask;
 
-        scriptStart ??= StartScript("./composer.js", "connect", root);
+        scriptStart ??= StartScript("./composer.js", function: "connect", root);
         return scriptStart;
     }
 
     private async Task<Draft?> ReadSavedDraft()
     {
-        var saved = await Drafts.Draft(Place) ?? DraftToAddressee();
+        var saved = await Drafts.Draft(Place) ?? NewDraftMentioningAddressee();
         if (saved is null)
             return null;
 
@@ -155,7 +165,7 @@ public sealed partial class Composer : ScriptComponent
         return null;
     }
 
-    /// <summary>What a saved draft quotes, as writing-box.js keeps it.</summary>
+    /// <summary>A saved draft's quote, in the shape that writing-box.js expects. Null if there is no quote.</summary>
     private object? CitationOf(Draft? saved)
     {
         if (saved?.Quote is not { } quote || LatestView?.Invoke() is not { } view)
@@ -177,14 +187,14 @@ public sealed partial class Composer : ScriptComponent
     {
         var inPost = Editing?.Text?.Mentions ?? [];
         var names = await Queries.Names(draft?.Mentions ?? []);
-        return [.. inPost, .. names.Select(person => new Mention(person.Key, person.Value))];
+        return [.. inPost, .. names.Select(person => new Mention(person.Key, Name: person.Value))];
     }
 
-    /// <summary>Finds people whose name contains the text: first those who may read the thread, then others if there is room.</summary>
+    /// <summary>Finds people whose name contains the text: first the thread's readers, then other members if there is room.</summary>
     [JSInvokable]
     public async Task<NameToMention[]> Suggest(string? text)
     {
-        if (text is not { Length: <= 60 })
+        if (text is not { Length: <= MaxSearchLength })
             return [];
 
         // The group may come from the browser, and the answer would show its roster, so her right to write is checked.
@@ -193,7 +203,7 @@ public sealed partial class Composer : ScriptComponent
             return [];
 
         var readers = await Queries.Mentionable(Group, Readers, text);
-        var others = text.Length < 3 ? [] : await Queries.Mentionable(Group, Readers.AllMembers, text);
+        var others = text.Length < MinLengthToSearchAllMembers ? [] : await Queries.Mentionable(Group, Readers.AllMembers, text);
         var people = readers.Union(others).Take(ThreadQueries.MaxMentionable);
         return [.. people.Select(person => new NameToMention(person.Member.Value, person.Name) { CannotRead = !readers.Contains(person) })];
     }
@@ -206,7 +216,7 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>A draft's command id is "post-{key}" or "edit-{post}-{key}".</summary>
     private static string KeyIn(CommandId command) => command.Value.Split('-')[^1];
 
-    private Draft? DraftToAddressee()
+    private Draft? NewDraftMentioningAddressee()
     {
         if (Addressee is not var (member, name))
             return null;

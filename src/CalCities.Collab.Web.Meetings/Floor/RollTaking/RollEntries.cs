@@ -6,18 +6,21 @@ namespace CalCities.Collab.Meetings.Floor.RollTaking;
 /// <param name="Words">What was entered, such as "Yes" or "Undo".</param>
 internal sealed record RefusedEntry(int Vote, MemberId Seat, string Words, string Why);
 
-/// <summary>What came of the entries that were made on this page during roll calls. <see cref="CallingRoll"/> shows it.</summary>
+/// <summary>The outcomes of what the clerk entered on this page during roll calls, for <see cref="CallingRoll"/> to show.</summary>
 public sealed class RollEntries
 {
     private readonly Dictionary<(int Vote, MemberId Seat), string?> lastPressIds = [];
+
+    /// <summary>While the tally is hidden, the page knows a seat's ballot only from having entered it.</summary>
     private readonly Dictionary<(int Vote, MemberId Seat), Choice?> enteredChoices = [];
+
     private readonly List<RefusedEntry> refused = [];
-    private int calledVote;
+    private int currentVoteNumber;
 
     /// <summary>A refusal outlasts its vote, so that the clerk sees an entry that arrived after the close.</summary>
     internal IReadOnlyList<RefusedEntry> Refused => refused;
 
-    /// <summary>Notes what came of a press. Only entries on the roll are noted.</summary>
+    /// <summary>Notes the outcome of a press. A press that isn't an entry on the roll is ignored.</summary>
     public void Note(AnsweredPress answered)
     {
         if (Describe(answered.Command) is not { } entry)
@@ -27,20 +30,26 @@ public sealed class RollEntries
         lastPressIds[(vote, seat)] = answered.Press.Id;
         refused.RemoveAll(earlier => earlier.Vote == vote && earlier.Seat == seat);
 
-        // Any recorded entry but a ballot clears the choice.
         if (answered.Refusal is null)
-            enteredChoices[(vote, seat)] = (answered.Command as MeetingCommand.EnterBallot)?.Choice;
+        {
+            // A ballot sets the seat's choice, and any other entry clears the choice.
+            var ballot = answered.Command as MeetingCommand.EnterBallot;
+            enteredChoices[(vote, seat)] = ballot?.Choice;
+        }
         else if (answered.Refusal != PressRefusals.NothingToUndo)
-            refused.Add(new RefusedEntry(vote, seat, answered.Press.Undoes is null ? words : "Undo", answered.Refusal.Sentence));
+        {
+            var shownWords = answered.Press.Undoes is null ? words : "Undo";
+            refused.Add(new RefusedEntry(vote, seat, shownWords, Why: answered.Refusal.Sentence));
+        }
     }
 
     /// <summary>Forgets the refusals of earlier votes when a new roll call begins.</summary>
     public void Follow(Room room)
     {
-        if (room.RollCallToEnter is not { } vote || vote.Vote == calledVote)
+        if (room.RollCallToEnter is not { } rollCall || rollCall.Vote == currentVoteNumber)
             return;
 
-        calledVote = vote.Vote;
+        currentVoteNumber = rollCall.Vote;
         refused.Clear();
     }
 
@@ -49,8 +58,8 @@ public sealed class RollEntries
     /// <summary>The rows of the clerk's grid, in the order of the roll.</summary>
     internal List<CallRow> Rows(Room room, int vote)
     {
-        var awaited = room.View.Awaited.ToHashSet();
-        return [.. SharedRoll.Of(room).Seats.Select(seat => Row(room, vote, seat, awaited.Contains(seat.Holder)))];
+        var seatsStillToCall = room.View.Awaited.ToHashSet();
+        return [.. SharedRoll.Of(room).Seats.Select(seat => Row(room, vote, seat, isAwaited: seatsStillToCall.Contains(seat.Holder)))];
     }
 
     private CallRow Row(Room room, int vote, MeetingSeat seat, bool isAwaited)
@@ -59,8 +68,8 @@ public sealed class RollEntries
         var row = CallRow.Of(room, seat, isAwaited, enteredChoices.GetValueOrDefault(key));
         row = row with { Answered = lastPressIds.GetValueOrDefault(key) };
 
-        var missed = refused.Find(entry => entry.Vote == vote && entry.Seat == seat.Holder);
-        return missed is null ? row : row with { IsRefused = true, Note = $"{missed.Words} not recorded" };
+        var refusedEntry = refused.Find(entry => entry.Vote == vote && entry.Seat == seat.Holder);
+        return refusedEntry is null ? row : row with { IsRefused = true, Note = $"{refusedEntry.Words} not recorded" };
     }
 
     private static (int Vote, MemberId Seat, string Words)? Describe(ICommand command) => command switch

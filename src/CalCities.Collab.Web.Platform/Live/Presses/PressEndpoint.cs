@@ -7,11 +7,16 @@ namespace CalCities.Collab.Live.Presses;
 /// <summary>Takes a press by HTTP while its page has no circuit yet, which can take seconds on a slow connection.</summary>
 public sealed class PressEndpoint : IRights
 {
-    public static ImmutableArray<Right> Rows { get; } = [new("any", Relations.SignedIn, WebRefusals.SignInFirst, "POST /presses")];
+    /// <summary>This endpoint's row in the table of rights: anyone who is signed in may post to it.</summary>
+    public static ImmutableArray<Right> Rows { get; } =
+        [new(State: "any", May: Relations.SignedIn, Otherwise: WebRefusals.SignInFirst, "POST /presses")];
 
     public static void Map(WebApplication app) => app.MapPost("/presses", Receive).ExcludeFromDescription();
 
-    /// <summary>The answer says only whether the press was recorded. If not, the circuit sends it again, and its page says why.</summary>
+    /// <summary>
+    /// Answers 204 if the press was recorded, and 409 otherwise. After a 409 the browser sends the press again over the circuit,
+    /// and the page then shows any refusal.
+    /// </summary>
     private static async Task<IResult> Receive(HttpContext http, IFormCollection form)
     {
         // Someone else may have signed in since the page was loaded.

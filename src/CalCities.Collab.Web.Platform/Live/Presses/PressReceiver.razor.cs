@@ -7,33 +7,33 @@ using Microsoft.JSInterop;
 namespace CalCities.Collab.Live.Presses;
 
 /// <summary>
-/// Takes the presses that the browser has queued for one stream, dispatches their commands, and tells its page what came of each.
-/// A page has one for each stream that its buttons send to. Give it the stream as its key.
+/// Takes the presses that the browser has queued for one stream, dispatches their commands, and tells its page each outcome.
+/// A page has one for each stream that its buttons send to. Set the receiver's @key to the stream or its subscription.
 /// </summary>
 public sealed partial class PressReceiver : ScriptComponent
 {
     /// <summary>The outcome of a press that the page carried out by itself.</summary>
-    private static readonly Outcome HandledWithoutCommand = new Outcome.Recorded(0, 0);
+    private static readonly Outcome HandledWithoutCommand = new Outcome.Recorded(Version: 0, Position: 0);
 
     private readonly CancellationTokenSource disposed = new();
     private readonly PressSequence sequence;
     private ElementReference root;
     private bool hasScriptFailed;
 
-    public PressReceiver() => sequence = new PressSequence(Send, Show);
+    public PressReceiver() => sequence = new PressSequence(Send, NotifyPage);
 
     [Parameter, EditorRequired] public required StreamId Stream { get; set; }
 
-    /// <summary>The page's subscription to the stream. It shows a recorded press before the browser hears the answer.</summary>
+    /// <summary>The page's subscription, which is brought up to date with a recorded press before the browser is answered.</summary>
     [Parameter, EditorRequired] public required Subscription Watch { get; set; }
 
-    /// <summary>Called once for each command that was recorded or refused. The page renders itself.</summary>
+    /// <summary>Called once for each command that was recorded or refused. The page must then render itself.</summary>
     [Parameter, EditorRequired] public required Action<AnsweredPress> OnAnswered { get; set; }
 
-    /// <summary>Carries out a press that is no command, such as opening a form. False for any other press.</summary>
+    /// <summary>Carries out a press that needs no command, such as opening a form. Returns false for any other press.</summary>
     [Parameter] public Func<Press, Task<bool>>? HandleOnPage { get; set; }
 
-    /// <summary>True if the page may show a refusal out of sight. The browser then repeats it above the page.</summary>
+    /// <summary>True if a refusal may appear off screen. The browser then repeats the refusal above the page.</summary>
     [Parameter] public bool RepeatsRefusals { get; set; }
 
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = null!;
@@ -41,8 +41,8 @@ public sealed partial class PressReceiver : ScriptComponent
     [Inject] private IServiceProvider Services { get; set; } = null!;
 
     /// <summary>
-    /// Decides as many presses of a batch as it can, in order (press-delivery.js). For each it returns a sentence to show, or "".
-    /// The browser sends the rest again.
+    /// Decides a batch of presses from press-delivery.js, in order. Returns one string for each decided press: a refusal for the
+    /// browser to show, or "". The browser sends the undecided presses again.
     /// </summary>
     [JSInvokable]
     public async Task<string[]> ReceivePresses(Press[] presses)
@@ -57,13 +57,14 @@ public sealed partial class PressReceiver : ScriptComponent
         await base.DisposeAsync();
     }
 
+    /// <summary>The markup changes only to say that the script failed to load.</summary>
     protected override bool ShouldRender() => hasScriptFailed;
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         try
         {
-            await StartScript("./press-delivery.js", "deliverTo", root);
+            await StartScript("./press-delivery.js", function: "deliverTo", root);
         }
         catch (JSException)
         {
@@ -88,7 +89,7 @@ public sealed partial class PressReceiver : ScriptComponent
         return outcome;
     }
 
-    private void Show(Press press, Refusal? refusal)
+    private void NotifyPage(Press press, Refusal? refusal)
     {
         // The page may show another stream by now.
         if (disposed.IsCancellationRequested)

@@ -1,12 +1,12 @@
 namespace CalCities.Collab.Live.Presses;
 
 /// <summary>
-/// Takes one page's presses in their order, and decides each once. A batch whose answer was lost comes again, perhaps while the first
-/// try is still running. The log ignores only repeats of recorded commands. So this class remembers refusals too, or a press that
-/// was refused and sent again could succeed after later ones.
+/// Takes one page's presses in their order, and decides each once. The browser resends a batch whose answer was lost, perhaps while
+/// the first try is still running. The log ignores a repeat only if the command was recorded, so this class remembers refusals too.
+/// Otherwise a refused press could succeed when it is resent, after later presses.
 /// </summary>
 /// <param name="send">Sends a press's command, or returns a refusal where it can't be sent.</param>
-/// <param name="show">Tells the page of a press's refusal, or of null if it was recorded.</param>
+/// <param name="show">Tells the page that a press was decided. The refusal is null if the press was recorded.</param>
 public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press, Refusal?> show)
 {
     /// <summary>Enough for two roll calls of all cities. Only presses that still wait in the browser can come again.</summary>
@@ -22,8 +22,8 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     private string[] supersededIds = [];
 
     /// <summary>
-    /// Returns the refusal of each press that was decided, or null if it was recorded or superseded. It stops at the first press
-    /// without a decision, so that none passes it. The browser sends the rest again.
+    /// Returns one item for each decided press: its refusal, or null if the press was recorded or superseded. The list ends before
+    /// the first undecided press, so that no later press overtakes that one. The browser sends the rest again.
     /// </summary>
     public async Task<IReadOnlyList<Refusal?>> Receive(IEnumerable<Press> presses)
     {
@@ -40,7 +40,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
         return refusals;
     }
 
-    /// <summary>A press that only came too fast can succeed a moment later.</summary>
+    /// <summary>A refusal by the rate limit isn't final, because the same press can succeed a moment later.</summary>
     private static bool IsFinal(Outcome outcome) => outcome switch
     {
         Outcome.Recorded => true,
@@ -51,8 +51,8 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     private async Task<Outcome> DecideOnce(Press press)
     {
         var id = press.Id ?? "";
-        if (decisions.TryGetValue(id, out var earlier))
-            return await earlier;
+        if (decisions.TryGetValue(id, out var earlierDecision))
+            return await earlierDecision;
 
         var decision = Decide(press);
         decisions.Add(id, decision);
@@ -68,6 +68,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
         }
         finally
         {
+            // A press that failed or has no final outcome is forgotten, so that it is decided again when it is resent.
             if (!isFinal)
                 decisions.Remove(id);
         }
@@ -78,6 +79,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
         var replacedByThis = press.Earlier ?? [];
         supersededIds = [.. supersededIds.Concat(replacedByThis).TakeLast(MaxSuperseded)];
 
+        // Undoes is the id of the press that this one takes back, if any.
         var hasNothingToUndo = await WasRefused(press.Undoes);
         var outcome = hasNothingToUndo ? new Outcome.Refused(PressRefusals.NothingToUndo) : await send(press);
         if (IsFinal(outcome) && !IsSuperseded(press))
@@ -92,7 +94,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
         return await decision is Outcome.Refused;
     }
 
-    /// <summary>True if a later press has replaced this one. Its outcome is then not shown, since the page shows the later one's.</summary>
+    /// <summary>True if a later press has replaced this one. The page then shows only the later press's outcome.</summary>
     private bool IsSuperseded(Press press) => supersededIds.Contains(press.Id, StringComparer.Ordinal);
 
     private Refusal? RefusalToShow(Press press, Outcome outcome) => IsSuperseded(press) ? null : (outcome as Outcome.Refused)?.Refusal;
