@@ -13,8 +13,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>
 /// A discussion, on its own page, a bill's or a meeting's. It connects a <see cref="DiscussionModel"/> to the subscription and to the
 /// browser (posts.js), and one of three layouts draws it. Set its @key to the thread's id.
-/// This file subscribes. Discussion.Rendering.cs keeps the model, the rows and who is here up to date, and Discussion.Actions.cs
-/// carries out what the reader does and checks her recusal.
+/// This file holds the parameters and the subscriptions. Discussion.Rendering.cs updates the model, the rows and the list of who is
+/// here. Discussion.Actions.cs carries out the reader's actions, and checks whether she has recused herself.
 /// </summary>
 public sealed partial class Discussion : LiveComponent
 {
@@ -28,13 +28,18 @@ public sealed partial class Discussion : LiveComponent
         ]),
     ];
 
-    /// <summary>The scripts that its buttons need before the page is live.</summary>
+    /// <summary>The scripts that the discussion's buttons need before the page is live.</summary>
     private const string Scripts =
         "threads.js composer.js writing-box.js post-sender.js draft-saver.js composer-parts.js pasted-files.js formatting.js mentions.js";
 
     private Watch<ThreadView>? thread;
+
+    /// <summary>The thread's group. It is watched only if the reader may be hiding that she is a member.</summary>
     private Watch<GroupView>? ownGroup;
+
+    /// <summary>The versions of the thread that the reader had already read when she opened the page.</summary>
     private Versions? readAtStartOfVisit;
+
     private DiscussionModel? model;
     private ElementReference root;
     private PostId? postToFocus;
@@ -44,7 +49,7 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>True on the thread's own page: its title is the page's heading.</summary>
     [Parameter] public bool IsPage { get; set; }
 
-    /// <summary>How many of the latest posts it opens with.</summary>
+    /// <summary>How many of the latest posts are shown at first.</summary>
     [Parameter] public int Latest { get; set; } = PostWindow.AtFirst;
 
     /// <summary>A post that gets the focus once the thread is shown.</summary>
@@ -70,7 +75,10 @@ public sealed partial class Discussion : LiveComponent
         {
             if (!IsPage)
                 return null;
-            return Tab ?? (model is { OpensOnOverview: true } ? PageTabs[1] : PageTabs[0]);
+
+            var postsTab = PageTabs[0];
+            var overviewTab = PageTabs[1];
+            return Tab ?? (model is { OpensOnOverview: true } ? overviewTab : postsTab);
         }
     }
 
@@ -100,7 +108,7 @@ public sealed partial class Discussion : LiveComponent
         return true;
     }
 
-    /// <summary>The browser has had the posts of these numbers on the screen.</summary>
+    /// <summary>The browser reports the numbers of the posts that have been on the screen.</summary>
     [JSInvokable]
     public async Task MarkPostsRead(int[]? numbers)
     {
@@ -117,7 +125,7 @@ public sealed partial class Discussion : LiveComponent
             postToFocus = OpensAt;
         }
 
-        // Being present makes her count among those who are here.
+        // With present: true, the reader is listed among those who are here.
         thread = await Watch(Thread, present: true);
         if (thread.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
             ownGroup = await Watch(group);
@@ -148,11 +156,13 @@ public sealed partial class Discussion : LiveComponent
         return mayHavePrivateRoster && isMember;
     }
 
-    private ShownDiscussion Snapshot(DiscussionModel shown)
+    /// <summary>Gathers everything that a layout needs for one render.</summary>
+    private ShownDiscussion Snapshot(DiscussionModel current)
     {
-        var debater = new Debater(shown.Viewer, LatestView, SendCommand) { Refusals = shown.RowState.Refusals };
-        var isForAllMembers = shown.View.Head!.Readers == Readers.AllMembers;
-        return new ShownDiscussion(shown, debater, this)
+        // A Debater is the reader, with the means to send commands to the thread.
+        var debater = new Debater(current.Viewer, Latest: LatestView, Execute: SendCommand) { Refusals = current.RowState.Refusals };
+        var isForAllMembers = current.View.Head!.Readers == Readers.AllMembers;
+        return new ShownDiscussion(current, debater, this)
         {
             State = thread!.State,
             Here = here,

@@ -1,5 +1,5 @@
 // Queues a writing box's posts, and sends them to its Composer on the server. A post stays in the box until the hub answers. In a
-// discussion, one that has to wait is set aside above the box, so that she can write the next.
+// discussion, a post that has to wait is set aside above the box, so that the writer can start the next one.
 import { call, connection } from './circuit.js';
 import { handOver } from './draft-saver.js';
 import { isLate, newId, queueAt } from './press-queue.js';
@@ -9,17 +9,24 @@ import { isLate, newId, queueAt } from './press-queue.js';
 /**
  * A press of Post, as it waits in the queue.
  * @typedef {object} QueuedPost
- * @property {string} key
- * @property {number} revision
+ * @property {string} key The draft's key, from which the hub makes the ids of the post and its command.
+ * @property {number} revision The draft's revision at the press. The revision changes whenever the draft does.
  * @property {string} text
- * @property {string} [audience] Where its writer saw it going.
- * @property {Draft} [pressed] The draft at the time of the press, while its text is still in the box.
- * @property {Draft} [draft] Its own draft, once it is set aside. A post without one is still in the box.
- * @property {boolean} [isReplaced] She typed over it before the hub answered.
- * @property {string} [refusal]
+ * @property {string} [audience] The readers that the page named when Post was pressed.
+ * @property {Draft} [pressed] The draft at the time of the press, kept in case the writer types over the text.
+ * @property {Draft} [draft] The post's own draft, once the post is set aside. A post without a draft is still in the box.
+ * @property {boolean} [isReplaced] True if the writer typed over the post before the hub answered.
+ * @property {string} [refusal] Why the hub refused the post. A refused post blocks the queue.
  */
 
-/** @typedef {{ key: string, refusal: string | null, isUnsure?: boolean, isQuestion?: boolean }} PostAnswer PostAnswer.cs */
+/**
+ * The hub's answer to a press of Post (PostAnswer.cs).
+ * @typedef {object} PostAnswer
+ * @property {string} key The key that the draft has from now on.
+ * @property {string | null} refusal Null if the post was recorded.
+ * @property {boolean} [isUnsure] True if the hub can't tell yet whether the post was recorded.
+ * @property {boolean} [isQuestion] True if the refusal is only a warning. The draft keeps it as `asked`, and the next press confirms it.
+ */
 
 export const newKey = () => newId().slice(0, 20);
 
@@ -45,7 +52,7 @@ export class PostSender {
         this.box = box;
         this.queue = queueAt(box.settings.place);
 
-        // A stance and the post that it marks must arrive in their order, so the two queues wait for each other.
+        // A stance and the post that it marks must arrive in order, so the posts' queue and the buttons' queue wait for each other.
         const stream = box.root.closest('[data-stream]')?.getAttribute('data-stream') ?? '';
         this.buttonQueue = box.settings.isEdit ? null : queueAt(stream);
         if (this.buttonQueue) {
@@ -73,7 +80,7 @@ export class PostSender {
         if (this.buttonQueue?.pairedQueue === this.queue) this.buttonQueue.pairedQueue = null;
     }
 
-    /** Queues the box's draft, in place of an earlier press for it. */
+    /** Queues the box's draft, replacing an earlier press for the same draft. */
     enqueue() {
         const { box } = this;
         const { key, revision, text } = box.draft;
@@ -84,7 +91,11 @@ export class PostSender {
         if (box.settings.isEdit) this.queue.add({ command, name: 'Your edit', page: '' });
         else this.queue.add({ command, name: 'Your post' });
 
-        if (!box.draft.citation?.replyTo) box.root.dispatchEvent(new Event('posting', { bubbles: true }));
+        // On "posting" the page scrolls to its end, where a new post appears. Someone who replies stays where she is reading.
+        const isReply = !!box.draft.citation?.replyTo;
+        if (!isReply) box.root.dispatchEvent(new Event('posting', { bubbles: true }));
+
+        // A queue has no next press while a refused post blocks it.
         const isBehindRefusedPost = !this.queue.next;
         if (connection.isDown || isBehindRefusedPost) this.setAside();
     }
@@ -93,6 +104,7 @@ export class PostSender {
         this.queue.store(this.queue.waiting.filter(press => isSetAside(press.command)));
     }
 
+    /** Moves the waiting post out of the box. Only the box in the dock, below a discussion's posts, can set posts aside. */
     setAside() {
         const { box, postInBox } = this;
         if (!postInBox || !this.isDraftQueued || !box.isInDock) return;
@@ -106,15 +118,18 @@ export class PostSender {
     setAsideIfReplaced(newText) {
         const { box, postInBox } = this;
         const pressed = postInBox?.pressed;
-        if (!postInBox || !pressed || keepsMostOf(newText, postInBox.text) || !box.isInDock) return;
+        if (!postInBox || !pressed) return;
 
-        // She may have meant to stop it, so it goes out again only when she says so.
+        const isCorrection = keepsMostOf(newText, postInBox.text);
+        if (isCorrection || !box.isInDock) return;
+
+        // The writer may have meant to cancel the post, so the post is sent again only when she asks for that.
         postInBox.isReplaced = true;
         postInBox.draft = pressed;
         postInBox.pressed = undefined;
 
-        const files = box.draft.files.filter(file => !pressed.files.some(sent => sent.hash === file.hash));
-        box.draft = { ...box.draft, key: newKey(), files, asked: undefined };
+        const filesAddedSince = box.draft.files.filter(file => !pressed.files.some(sent => sent.hash === file.hash));
+        box.draft = { ...box.draft, key: newKey(), files: filesAddedSince, asked: undefined };
         this.queue.store(this.queue.waiting);
     }
 
@@ -134,14 +149,14 @@ export class PostSender {
         queue.deliver();
     }
 
-    /** Releases the refused post that holds the queue. */
+    /** Sends the refused post that blocks the queue again. */
     postAgain() {
         const { box, queue } = this;
-        const [held, ...others] = queue.waiting;
-        if (!held?.command.refusal) return;
+        const [refused, ...others] = queue.waiting;
+        if (!refused?.command.refusal) return;
 
-        const command = { ...held.command, refusal: undefined, isReplaced: false, audience: box.audience() };
-        queue.store([{ ...held, at: Date.now(), command }, ...others]);
+        const command = { ...refused.command, refusal: undefined, isReplaced: false, audience: box.audience() };
+        queue.store([{ ...refused, at: Date.now(), command }, ...others]);
         box.focus();
         queue.deliver();
     }
@@ -159,10 +174,12 @@ export class PostSender {
         const post = press.command;
         const draft = post.draft ?? box.draft;
         const isCurrent = post.revision === draft.revision && !isLate(press) && !post.isReplaced;
-        const asking = isCurrent ? handOver(box.owner, draft, 'Post', post.audience) : this.askIfPosted(post);
+
+        // handOver sends the draft to the server, and calls the Composer's method Post with it.
+        const pendingAnswer = isCurrent ? handOver(box.owner, draft, 'Post', post.audience) : this.askIfPosted(post);
 
         /** @type {PostAnswer | null} */
-        const answer = await asking.catch(() => null);
+        const answer = await pendingAnswer.catch(() => null);
         box.readFields();
         if (!answer || answer.isUnsure) {
             this.showUnreachable(isCurrent);
@@ -170,8 +187,8 @@ export class PostSender {
         }
 
         // The post may have been set aside during the call.
-        if (post.draft) return this.answerPostSetAside(post, post.draft, answer);
-        this.answerPostInBox(post, draft, answer);
+        if (post.draft) return this.applyAnswerToPostSetAside(post, post.draft, answer);
+        this.applyAnswerToPostInBox(post, draft, answer);
         return 1;
     }
 
@@ -185,13 +202,14 @@ export class PostSender {
         const key = post.key ?? box.draft.key;
 
         // The hub answers with the text that was posted, with '' if none was, or with null if it can't tell yet.
-        const posted = await call(box.owner, 'TextPostedUnder', key);
-        if (posted === null) return { key, refusal: null, isUnsure: true };
+        const postedText = await call(box.owner, 'TextPostedUnder', key);
+        if (postedText === null) return { key, refusal: null, isUnsure: true };
 
-        const nextKey = posted ? newKey() : key;
-        if (lettersOf(posted) === lettersOf(post.text)) return { key: nextKey, refusal: null };
+        // A key that has made a post is used up.
+        const nextKey = postedText ? newKey() : key;
+        if (lettersOf(postedText) === lettersOf(post.text)) return { key: nextKey, refusal: null };
 
-        const earlier = posted ? ' An earlier version was.' : '';
+        const earlier = postedText ? ' An earlier version was.' : '';
         return { key: nextKey, refusal: `This text was not ${box.doneWord}.${earlier} Check it, then press ${box.buttonLabel} again.` };
     }
 
@@ -201,19 +219,20 @@ export class PostSender {
         this.setAside();
         if (!box.root.isConnected || !this.postInBox) return;
 
-        const next = willResend
+        const advice = willResend
             ? 'Keep this page open, and your text goes out when it is back'
             : `Press ${box.buttonLabel} to send this text`;
-        box.say(`Not ${box.doneWord} yet: the hub can’t be reached. ${next}.`);
+        box.say(`Not ${box.doneWord} yet: the hub can’t be reached. ${advice}.`);
     }
 
     /**
-     * A refused post stays above the box, and holds the queue until she decides.
+     * A refused post stays above the box, and blocks the queue until the writer sends it again or takes it back.
      * @param {QueuedPost} post
      * @param {Draft} draft
      * @param {PostAnswer} answer
+     * @returns {number} 1 if the post leaves the queue, and 0 if it stays.
      */
-    answerPostSetAside(post, draft, answer) {
+    applyAnswerToPostSetAside(post, draft, answer) {
         if (!answer.refusal) return 1;
 
         post.key = answer.key;
@@ -226,7 +245,7 @@ export class PostSender {
     }
 
     /** @param {QueuedPost} post @param {Draft} sent @param {PostAnswer} answer */
-    answerPostInBox(post, sent, answer) {
+    applyAnswerToPostInBox(post, sent, answer) {
         const { box } = this;
         const { refusal, key } = answer;
         if (refusal && answer.isQuestion) box.draft = { ...box.draft, asked: refusal };
@@ -236,7 +255,8 @@ export class PostSender {
 
         // A file that was attached while the post was on its way stays for the next one.
         const files = refusal ? box.draft.files : box.draft.files.filter(file => !sent.files.includes(file));
-        if (!refusal && box.draft.text === post.text) box.clear(key);
+        const holdsPostedText = !refusal && box.draft.text === post.text;
+        if (holdsPostedText) box.clear(key);
         if (key !== box.draft.key || files.length) box.change({ key, files });
         box.say(refusal ?? note);
     }

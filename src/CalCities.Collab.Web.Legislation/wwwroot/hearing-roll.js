@@ -1,18 +1,18 @@
-// A reporter's presses on a committee's roll (RollSheet). Each shows at once, and waits in the queue until the hub has answered it.
+// A reporter's presses on a committee's roll (RollSheet). Each press shows at once, and stays queued until the hub has answered.
 // Hearing rooms have poor reception, so the count on the screen includes the votes that still wait. A result carries that count, and
-// the hub refuses it unless its own count is the same.
+// the hub refuses the result unless the hub's own count is the same.
 import { debounce } from './circuit.js';
 import { setText } from './notes.js';
 import { newId, rollQueueAt } from './press-queue.js';
 
-/** The page shows a recorded press within this time. One that is unanswered for longer is reported as waiting. */
-const shownWithin = 3000;
+/** The server shows a recorded press within this time. A press that is unanswered for longer is reported as waiting. */
+const shownWithinMs = 3000;
 
 const markVoteKind = 'hearings.mark-vote';
 const reportRollKind = 'hearings.report-roll';
 
 /** @type {WeakMap<HTMLElement, HearingRoll>} */
-const running = new WeakMap();
+const rollsByRoot = new WeakMap();
 
 /** @param {Element} parent @param {string} selector */
 const all = (parent, selector) => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);
@@ -23,7 +23,7 @@ const rollOf = sheet => ({ bill: sheet.dataset.bill, round: Number(sheet.dataset
 class HearingRoll {
     listening = new AbortController();
     pageChanges = new MutationObserver(() => this.draw());
-    forgetAnsweredSoon = debounce(shownWithin + 100, () => this.forgetAnswered());
+    forgetAnsweredSoon = debounce(shownWithinMs + 100, () => this.forgetAnswered());
 
     /** @type {Element | null} */
     lastButton = null;
@@ -34,8 +34,8 @@ class HearingRoll {
         this.stream = stream;
         this.queue = rollQueueAt(stream);
 
-        /** The commands that wait, and those that were answered a moment ago. @type {any[]} */
-        this.recent = this.queue.waiting.map(press => press.command);
+        /** The waiting commands, and the ones answered so recently that the server may not have drawn them yet. @type {any[]} */
+        this.recentCommands = this.queue.waiting.map(press => press.command);
 
         const { signal } = this.listening;
         root.addEventListener('click', event => this.takeClick(event), { signal });
@@ -56,7 +56,7 @@ class HearingRoll {
     }
 
     forgetAnswered() {
-        this.recent = this.queue.waiting.map(press => press.command);
+        this.recentCommands = this.queue.waiting.map(press => press.command);
         this.draw();
     }
 
@@ -67,12 +67,14 @@ class HearingRoll {
         if (!button || !(sheet instanceof HTMLElement)) return;
 
         this.lastButton = button;
+
+        // A button in a legislator's row enters a vote. Any other button on the sheet reports the result.
         const member = button.closest('li')?.dataset.member;
         if (member) this.enqueue(markVoteKind, { ...rollOf(sheet), member, ballot: button.value });
         else this.enqueue(reportRollKind, { ...rollOf(sheet), moment: this.resultOf(sheet, button.value) });
     }
 
-    /** @param {HTMLElement} sheet @param {string} kind */
+    /** The result as the hub's Moment: its kind, the count, and the details typed in. @param {HTMLElement} sheet @param {string} kind */
     resultOf(sheet, kind) {
         const details = /** @type {HTMLInputElement | null} */ (this.root.querySelector('#said'));
         return { kind, ...this.countVotes(sheet), words: details?.value ?? '' };
@@ -81,7 +83,7 @@ class HearingRoll {
     /** @param {string} kind @param {object} fields */
     enqueue(kind, fields) {
         const command = { id: newId(), stream: this.stream, kind, command: fields };
-        this.recent.push(command);
+        this.recentCommands.push(command);
         this.queue.add({ command, name: 'An entry on the roll' });
     }
 
@@ -93,10 +95,10 @@ class HearingRoll {
     shownVote(sheet, row) {
         const { bill, round } = rollOf(sheet);
         const refusedIds = all(this.root, '[data-refused]').map(note => note.dataset.refused);
-        const marks = this.recent.filter(sent => sent.kind === markVoteKind && !refusedIds.includes(sent.id));
-        const fields = marks.map(sent => sent.command);
-        const last = fields.findLast(mark => mark.bill === bill && mark.round === round && mark.member === row.dataset.member);
-        return last?.ballot ?? row.dataset.vote;
+        const voteCommands = this.recentCommands.filter(sent => sent.kind === markVoteKind && !refusedIds.includes(sent.id));
+        const marks = voteCommands.map(sent => sent.command);
+        const lastMark = marks.findLast(mark => mark.bill === bill && mark.round === round && mark.member === row.dataset.member);
+        return lastMark?.ballot ?? row.dataset.vote;
     }
 
     /** @param {HTMLElement} sheet */
@@ -113,7 +115,7 @@ class HearingRoll {
         setText(all(this.root, '.unsent')[0], this.waitingSentence());
     }
 
-    /** A result takes the sheet away, and the focus with it. */
+    /** Reporting a result removes the sheet with the focused button, so the focus moves to the surrounding section. */
     keepFocus() {
         if (!this.lastButton || this.lastButton.isConnected) return;
         this.lastButton = null;
@@ -129,6 +131,8 @@ class HearingRoll {
 
         const { ayes, noes } = this.countVotes(sheet);
         setText(all(sheet, '.count')[0], `${ayes}–${noes}`);
+
+        // The buttons are disabled until this script can take their clicks.
         sheet.querySelector('fieldset')?.removeAttribute('disabled');
     }
 
@@ -136,7 +140,7 @@ class HearingRoll {
         const { waiting, isStalled } = this.queue;
         if (!waiting.length) return '';
 
-        const isOverdue = Date.now() - waiting[0].at >= shownWithin;
+        const isOverdue = Date.now() - waiting[0].at >= shownWithinMs;
         if (!isStalled && !isOverdue) return '';
 
         const presses = waiting.length === 1 ? '1 press is' : `${waiting.length} presses are`;
@@ -146,10 +150,10 @@ class HearingRoll {
 
 /** @param {HTMLElement} root @param {import('./circuit.js').Owner} _owner @param {{ stream: string }} settings */
 export function start(root, _owner, { stream }) {
-    // The hub calls this again if a lost connection swallowed the first answer.
-    running.get(root)?.stop();
+    // The server calls start again if the connection was lost before the first call returned.
+    rollsByRoot.get(root)?.stop();
 
     const roll = new HearingRoll(root, stream);
-    running.set(root, roll);
+    rollsByRoot.set(root, roll);
     return roll;
 }

@@ -7,7 +7,7 @@ public sealed class MissedPresses
 {
     private RefusedBallot? ballot;
 
-    /// <summary>A refused objection stays when the meeting moves on, since that is usually why it was refused.</summary>
+    /// <summary>A refused objection is still shown after the meeting moves on, which is the usual reason for the refusal.</summary>
     private RefusedObjection? objection;
 
     /// <summary>Notes what came of a command. Only ballots and objections are noted.</summary>
@@ -30,16 +30,19 @@ public sealed class MissedPresses
 
         if (ballot is not null && IsSettled(ballot, view, session))
             ballot = null;
-        if (objection is not null && GetsToVote(session, objection.Vote))
+        if (objection is not null && IsObjectionMoot(session, objection.Vote))
             objection = null;
     }
 
     public void DismissObjection() => objection = null;
 
-    /// <summary>Her ballot, and another of her seat's that may be the later one. She is asked which she wants.</summary>
+    /// <summary>
+    /// The member's refused ballot, and the ballot that the hub kept for her seat. The page asks her which one she wants.
+    /// Null unless there is such a pair and the vote is still open.
+    /// </summary>
     public (MeetingCommand.Cast Pressed, Ballot Standing)? BallotInDoubt(MeetingView view)
     {
-        if (ballot is null || ballot.Why != MeetingRefusals.BallotStands || !IsOpen(view, ballot.Cast))
+        if (ballot is null || !LostToOtherBallot(ballot) || !IsVoteOpen(view, ballot.Cast))
             return null;
 
         var standing = view.BallotOf(ballot.Cast.Vote, ballot.Cast.Seat);
@@ -51,7 +54,7 @@ public sealed class MissedPresses
         if (ballot is null)
             return null;
 
-        var hasOtherVoteCounted = ballot.Why == MeetingRefusals.BallotStands && !IsOpen(view, ballot.Cast);
+        var hasOtherVoteCounted = LostToOtherBallot(ballot) && !IsVoteOpen(view, ballot.Cast);
         var reason = hasOtherVoteCounted ? "Your other vote counted." : ballot.Why.Sentence;
         return $"Your “{MeetingWords.Of(ballot.Cast.Choice)}” on vote {ballot.Cast.Vote} was not recorded. {reason}";
     }
@@ -61,14 +64,14 @@ public sealed class MissedPresses
         if (objection is null)
             return null;
 
-        var (vote, why) = objection;
-        var wasVoiceVote = session.Results.Any(done => done.Vote.Vote == vote && done.Vote.Method == VoteMethod.Voice);
+        var (voteNumber, why) = objection;
+        var wasVoiceVote = session.Results.Any(result => result.Vote.Vote == voteNumber && result.Vote.Method == VoteMethod.Voice);
         var name = wasVoiceVote ? "demand for a roll call" : "objection";
         var cameTooLate = why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow;
         if (!cameTooLate)
-            return $"Your {name} in vote {vote} was not recorded. {why.Sentence}";
+            return $"Your {name} in vote {voteNumber} was not recorded. {why.Sentence}";
 
-        return $"Your {name} came too late and was not recorded: vote {vote} had already ended. "
+        return $"Your {name} came too late and was not recorded: vote {voteNumber} had already ended. "
             + "Tell the chair, who can void that vote until other business begins. After that, move to reconsider it.";
     }
 
@@ -76,19 +79,24 @@ public sealed class MissedPresses
     private static bool IsSettled(RefusedBallot refused, MeetingView view, Session session)
     {
         var standing = view.BallotOf(refused.Cast.Vote, refused.Cast.Seat);
-        return standing?.Choice == refused.Cast.Choice || refused.LastVoteThen != session.Votes.LastVote;
+        var hasSameChoice = standing?.Choice == refused.Cast.Choice;
+        var hasAnotherVoteBegun = refused.LastVoteWhenRefused != session.Votes.LastVote;
+        return hasSameChoice || hasAnotherVoteBegun;
     }
 
-    /// <summary>True if someone else's objection brought the roll call, or the vote was voided.</summary>
-    private static bool GetsToVote(Session session, int vote)
+    /// <summary>True if someone else's objection brought the roll call, or the vote was voided or reconsidered.</summary>
+    private static bool IsObjectionMoot(Session session, int voteNumber)
     {
-        var isRollCalled = session.Vote is { Method: VoteMethod.RollCall } open && open.Vote == vote;
-        return isRollCalled || session.Results.Any(done => done.Vote.Vote == vote && !done.Stands);
+        var isRollCalled = session.Vote is { Method: VoteMethod.RollCall } open && open.Vote == voteNumber;
+        return isRollCalled || session.Results.Any(result => result.Vote.Vote == voteNumber && !result.Stands);
     }
 
-    private static bool IsOpen(MeetingView view, MeetingCommand.Cast cast) => view.Session?.Vote?.Vote == cast.Vote;
+    /// <summary>True if the hub kept another ballot of the same seat, because that ballot may be the later one.</summary>
+    private static bool LostToOtherBallot(RefusedBallot refused) => refused.Why == MeetingRefusals.BallotStands;
 
-    private sealed record RefusedBallot(MeetingCommand.Cast Cast, Refusal Why, int LastVoteThen);
+    private static bool IsVoteOpen(MeetingView view, MeetingCommand.Cast cast) => view.Session?.Vote?.Vote == cast.Vote;
+
+    private sealed record RefusedBallot(MeetingCommand.Cast Cast, Refusal Why, int LastVoteWhenRefused);
 
     private sealed record RefusedObjection(int Vote, Refusal Why);
 }

@@ -1,6 +1,6 @@
 // Messages that a script shows above the page, and the two helpers that write to the page.
 
-/** @param {string} tag @param {object} properties */
+/** Creates an element with these properties. @param {string} tag @param {object} properties */
 export const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
 /**
@@ -12,9 +12,12 @@ export function setText(element, words) {
     if (element.textContent !== words) element.textContent = words;
 }
 
-function listOfNotes() {
+function findOrCreateNoteList() {
     const list = document.getElementById('notes');
-    return list ?? document.body.appendChild(create('div', { id: 'notes', className: 'connection col' }));
+    if (list) return list;
+
+    const newList = create('div', { id: 'notes', className: 'connection col' });
+    return document.body.appendChild(newList);
 }
 
 /**
@@ -24,13 +27,13 @@ function listOfNotes() {
  */
 export function notify(sentence, buttons = { Dismiss: () => { } }) {
     const note = create('div', { className: 'row', role: 'alert' });
-    listOfNotes().append(note);
+    findOrCreateNoteList().append(note);
     note.append(create('p', { textContent: sentence, style: 'flex: 100%; margin: 0' }));
-    for (const [label, act] of Object.entries(buttons)) {
+    for (const [label, action] of Object.entries(buttons)) {
         const button = create('button', { className: 'btn quiet', textContent: label });
         button.addEventListener('click', () => {
             note.remove();
-            act();
+            action();
         });
         note.append(button);
     }

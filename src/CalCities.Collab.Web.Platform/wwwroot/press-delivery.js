@@ -9,11 +9,11 @@ import { isLate, queueAt, rollQueueAt } from './press-queue.js';
  * @property {string} id
  * @property {string} stream
  * @property {string} kind
- * @property {object} command Its fields.
- * @property {string} [subject] The part of the page that it is about.
+ * @property {object} command The command's fields.
+ * @property {string} [subject] The part of the page that the press is about.
  * @property {number} [seen] The version that the page showed.
- * @property {string[]} [earlier] The ids of the presses that it supersedes.
- * @property {string} [undoes] The id of the press that it undoes.
+ * @property {string[]} [earlier] The ids of the presses that this one supersedes.
+ * @property {string} [undoes] The id of the press that this one undoes.
  */
 
 /** @typedef {import('./press-queue.js').Press} Press */
@@ -21,13 +21,13 @@ import { isLate, queueAt, rollQueueAt } from './press-queue.js';
 // A circuit takes 32 KB in a message, and a press with all its earlier ids is nearly 1 KB.
 const maxBatch = 30;
 
-/** A point this many pixels inside a refusal is tested for being covered. */
+/** How far from a refusal's left edge, in pixels, isOnScreen checks whether something covers the text. */
 const textInset = 20;
 
-const httpTimeout = 2500;
-const tooLate = 'It got no answer for half an hour. Check the page, then press again if it is missing.';
+const httpTimeoutMs = 2500;
+const tooLateSentence = 'It got no answer for half an hour. Check the page, then press again if it is missing.';
 
-/** @param {string} refusal */
+/** True if the page already shows this refusal where the person can see it. @param {string} refusal */
 function isOnScreen(refusal) {
     for (const shown of document.querySelectorAll('.refusal')) {
         const { x, y, height } = shown.getBoundingClientRect();
@@ -38,20 +38,21 @@ function isOnScreen(refusal) {
 }
 
 /**
- * Shows each refusal once.
+ * Shows each refusal above the page, unless the refusal is already on the screen.
  * @param {Press[]} presses
- * @param {string[]} sentences One for each press that was answered, in order. It is empty where there is nothing to show.
+ * @param {string[]} sentences One for each answered press, in order. A sentence is empty if there is nothing to show.
  */
 function showRefusals(presses, sentences) {
     const messages = new Set();
-    for (const [place, sentence] of sentences.entries()) {
-        if (sentence && !isOnScreen(sentence)) messages.add(`${presses[place].name}: ${sentence}`);
+    for (const [index, sentence] of sentences.entries()) {
+        if (sentence && !isOnScreen(sentence)) messages.add(`${presses[index].name}: ${sentence}`);
     }
     for (const message of messages) notify(message);
 }
 
 /**
- * Wraps a way of sending, so that a press which has waited too long is given up instead.
+ * Wraps a send function, so that a press which has waited too long is dropped instead of sent. A send function returns how many
+ * presses were answered.
  * @param {import('./press-queue.js').Send} send
  * @returns {import('./press-queue.js').Send}
  */
@@ -59,12 +60,12 @@ const unlessLate = send => async presses => {
     if (!isLate(presses[0])) return send(presses);
 
     // The press counts as answered, so the queue drops it.
-    showRefusals(presses, [tooLate]);
+    showRefusals(presses, [tooLateSentence]);
     return 1;
 };
 
 /**
- * Sends a stream's presses to its PressReceiver, which calls this once it is live.
+ * Sends a stream's presses to its PressReceiver, which calls this function once the page is live.
  * @param {HTMLElement} root
  * @param {import('./circuit.js').Owner} receiver
  */
@@ -81,7 +82,7 @@ export async function deliverTo(root, receiver) {
     }
 
     const disconnectButtons = queueAt(stream).connect(unlessLate(sendBatch));
-    // A roll's entries are never given up: each names its vote, so it can't count in another.
+    // A roll call's entries are sent however late they are. Each entry names its vote, so it can't be counted in another vote.
     const disconnectRoll = rollQueueAt(stream).connect(sendBatch);
 
     function stop() {
@@ -103,7 +104,7 @@ async function postCommand(command) {
         member: document.documentElement.dataset.member ?? '',
         [tokenName]: document.querySelector(`[name="${tokenName}"]`)?.getAttribute('value') ?? '',
     });
-    const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(httpTimeout) });
+    const answer = await fetch('/presses', { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(httpTimeoutMs) });
     return answer.status === 204;
 }
 

@@ -2,11 +2,12 @@
 //   data-press           on a button: its command, as Press.For writes it
 //   data-undo            on a button: the command that is sent instead while the button is chosen
 //   data-name            on a button: what messages call its press, such as "Your vote of Yes"
-//   data-stream          on or around it: the stream that the command goes to
-//   data-press-subject   on or around it: what the press is about, such as "post-p1"
-//   data-seen            around it: the version that the page shows, so that a late press can't override a newer choice (PressKnowledge)
-//   data-last-only       around it: a press replaces those that wait
-//   data-several         around buttons of which she can choose more than one
+//   data-stream          on a button or an ancestor: the stream that the command goes to
+//   data-press-subject   on a button or an ancestor: what the press is about, such as "post-p1"
+//   data-seen            on an ancestor: the version shown, so that a late press can't override a newer choice (PressKnowledge)
+//   data-last-only       on an ancestor: a new press replaces all waiting presses
+//   data-several         on an ancestor: more than one of its buttons can be chosen at a time
+// The "first look" is the prerendered HTML, which is shown until the circuit has drawn the page.
 import './shell.js';
 import './menus.js';
 import { reloadIfStartFailed } from './circuit.js';
@@ -16,16 +17,16 @@ import { deliverByHttp } from './press-delivery.js';
 import { isLate, newId, queueAt, queues, resendEvery } from './press-queue.js';
 import { reportStranded } from './stranded-presses.js';
 
-const checkEvery = 2000;
+const checkEveryMs = 2000;
 
 /** @param {string} selector */
 const all = selector => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
-/** The value of a data attribute on an element or around it. @param {Element} element @param {string} name */
-const around = (element, name) => element.closest(`[data-${name}]`)?.getAttribute(`data-${name}`) ?? '';
+/** The value of a data attribute on an element or its nearest ancestor. @param {Element} element @param {string} name */
+const closestData = (element, name) => element.closest(`[data-${name}]`)?.getAttribute(`data-${name}`) ?? '';
 
 /** @param {Element} button */
-const queueOf = button => queueAt(around(button, 'stream'));
+const queueOf = button => queueAt(closestData(button, 'stream'));
 
 /**
  * True if a press was made with this button. A press's source is the data-press or data-undo that it was made from.
@@ -45,7 +46,7 @@ function waitingPressFor(button) {
     const waiting = queueOf(button).waiting;
     if (!waiting.length) return undefined;
 
-    const subject = around(button, 'press-subject');
+    const subject = closestData(button, 'press-subject');
     const onSubject = waiting.filter(press => press.subject === subject);
 
     // Among buttons that work like radio buttons, a press on any of them decides this one too.
@@ -54,30 +55,33 @@ function waitingPressFor(button) {
     return onSubject.findLast(press => isPressOf(button, press));
 }
 
-/** @param {HTMLElement} button */
+/** What messages call a press of this button. @param {HTMLElement} button */
 function nameOf(button) {
     if (button.dataset.name) return button.dataset.name;
     const label = [...button.childNodes].map(part => part.textContent?.trim()).find(Boolean);
-    const post = button.closest('article')?.getAttribute('aria-label');
-    return post ? `“${label}” (${post})` : `“${label}”`;
+    const postLabel = button.closest('article')?.getAttribute('aria-label');
+    return postLabel ? `“${label}” (${postLabel})` : `“${label}”`;
 }
 
 /** @param {HTMLElement} button */
 function enqueue(button) {
-    const waiting = waitingPressFor(button);
+    const waitingPress = waitingPressFor(button);
 
-    // A waiting press is newer than what the page shows, so it says whether the button is chosen.
-    const isChosen = waiting ? waiting.source === button.dataset.press : button.ariaPressed === 'true';
+    // A waiting press is newer than what the page shows, so that press decides whether the button is chosen.
+    const isChosen = waitingPress ? waitingPress.source === button.dataset.press : button.ariaPressed === 'true';
     const source = nextCommand(button, isChosen);
-    const stream = around(button, 'stream');
-    const subject = around(button, 'press-subject');
-    const seen = Number(around(button, 'seen'));
+    const stream = closestData(button, 'stream');
+    const subject = closestData(button, 'press-subject');
+    const seen = Number(closestData(button, 'seen'));
     const command = { id: newId(), stream, subject, seen, ...JSON.parse(source) };
 
     const queue = queueAt(stream);
     const replacesWaiting = !!button.closest('[data-last-only]');
     queue.add({ command, name: nameOf(button), subject, source }, { replacesWaiting });
-    if (button.closest('#first-look') && !queue.send) deliverByHttp(stream, showRecordedOnFirstLook);
+
+    const isOnFirstLook = !!button.closest('#first-look');
+    const hasSender = !!queue.send;
+    if (isOnFirstLook && !hasSender) deliverByHttp(stream, showRecordedOnFirstLook);
 }
 
 /** @param {HTMLElement} button @param {boolean} isChosen */
@@ -88,7 +92,7 @@ function showChoice(button, isChosen) {
     }
     if (button.hasAttribute('aria-pressed')) button.ariaPressed = `${isChosen}`;
 
-    // A ballot's stylesheet hides the old receipt beside a group that is marked as outdated.
+    // A ballot's receipt still names the earlier choice, so the stylesheet hides the receipt next to an outdated group.
     group.toggleAttribute('data-outdated', true);
 }
 
@@ -133,6 +137,8 @@ function checkWaitingPresses() {
     if (!waiting.length) return;
 
     showPending();
+
+    // A stranded press was made on a page that the person has since left.
     reportStranded();
 
     // A page whose circuit failed to start is reloaded, but only for a press that is still worth sending.
@@ -152,19 +158,21 @@ function takeClick(event) {
 
     event.stopPropagation();
     if (button.dataset.press) enqueue(button);
-    else runLocally(button);
+    else runLocally(button); // A data-local button acts in the browser alone (local-buttons.js).
     button.dispatchEvent(new Event('pressed', { bubbles: true }));
 }
 
-// This listener comes after shell.js, which stops presses that nobody meant, and before Blazor, which loses them without a connection.
+// This listener runs after shell.js, which stops accidental clicks, and before Blazor, which loses clicks while there is no connection.
 document.addEventListener('click', takeClick, true);
 
 const pageChanges = new MutationObserver(updatePage);
 pageChanges.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-press', 'aria-pressed'] });
 document.addEventListener('readystatechange', updatePage);
+
+// "beforelive" fires just before the live page replaces the first look, and "presses" fires whenever a queue changes.
 addEventListener('beforelive', updatePage);
 addEventListener('presses', showPending);
-setInterval(checkWaitingPresses, checkEvery);
+setInterval(checkWaitingPresses, checkEveryMs);
 updatePage();
 
 // This tells first-look.js that these buttons work from now on.

@@ -3,17 +3,17 @@ namespace CalCities.Collab.Threads;
 /// <summary>The rules of taking a side in a thread, and of agreeing with a post.</summary>
 internal static class StanceRules
 {
-    public static Decision<ThreadEvent> SetStance(ThreadBook book, ThreadCommand.SetStance c, Actor.Person by)
+    public static Decision<ThreadEvent> SetStance(ThreadBook book, ThreadCommand.SetStance command, Actor.Person by)
     {
-        var refusal = ValidateMayTakeStance(book, by) ?? ValidateSide(book, c.Stance, by);
+        var refusal = ValidateMayTakeStance(book, by) ?? ValidateSide(book, command.Stance, by);
         if (refusal is not null)
             return refusal;
-        return new ThreadEvent.StanceSet(ThreadDecider.BylineOf(book, by), c.Stance);
+        return new ThreadEvent.StanceSet(ThreadDecider.BylineOf(book, by), command.Stance);
     }
 
-    public static Decision<ThreadEvent> Agree(ThreadBook book, ThreadCommand.Agree c, Actor.Person by, DecisionContext context)
+    public static Decision<ThreadEvent> Agree(ThreadBook book, ThreadCommand.Agree command, Actor.Person by, DecisionContext context)
     {
-        if (book[c.Id] is not { } post)
+        if (book[command.Id] is not { } post)
             return ThreadRefusals.NoSuchPost;
         if (post.State == PostState.Hidden)
             return ThreadRefusals.PostHidden;
@@ -21,31 +21,40 @@ internal static class StanceRules
             return ThreadRefusals.PostWithdrawn;
         if (post.Author == by.Member)
             return ThreadRefusals.OwnPost;
+
+        // Agreeing a second time succeeds, and records no event.
         if (post.Agreed.Contains(by.Member.Value))
             return Decision<ThreadEvent>.Accept();
+
         var latestRevision = post.RevisionLengths.Length - 1;
-        if (c.Revision is not null && c.Revision != latestRevision)
+        var wasEditedSinceRead = command.Revision is not null && command.Revision != latestRevision;
+        if (wasEditedSinceRead)
             return ThreadRefusals.EditedSince;
         if (post.Agreed.Count >= ThreadDecider.MaxAgreements)
             return ThreadRefusals.TooManyAgreements;
+
+        // The open-meeting guard treats agreeing as answering, and nobody may answer a member of their own city council.
         if (ThreadDecider.ValidateNotAnsweringColleague(context, [post.Author]) is { } refusal)
             return refusal;
-        return new ThreadEvent.Agreed(c.Id, ThreadDecider.BylineOf(book, by));
+        return new ThreadEvent.Agreed(command.Id, ThreadDecider.BylineOf(book, by));
     }
 
     /// <summary>An agreement can be taken back whatever became of the post.</summary>
-    public static Decision<ThreadEvent> TakeBackAgreement(ThreadBook book, ThreadCommand.TakeBackAgreement c, Actor.Person by)
+    public static Decision<ThreadEvent> TakeBackAgreement(ThreadBook book, ThreadCommand.TakeBackAgreement command, Actor.Person by)
     {
-        if (book[c.Id] is not { } post)
+        if (book[command.Id] is not { } post)
             return ThreadRefusals.NoSuchPost;
         var hasAgreed = post.Agreed.Contains(by.Member.Value) || post.AgreedBeforeEdit.Contains(by.Member.Value);
         if (!hasAgreed)
             return Decision<ThreadEvent>.Accept();
-        return new ThreadEvent.AgreementTakenBack(c.Id);
+        return new ThreadEvent.AgreementTakenBack(command.Id);
     }
 
-    public static Refusal? ValidateMayTakeStance(ThreadBook book, Actor.Person by) =>
-        ThreadRights.TakeStance.Validate(by.Profile.To(book.About.Group));
+    public static Refusal? ValidateMayTakeStance(ThreadBook book, Actor.Person by)
+    {
+        var rolesInGroup = by.Profile.To(book.About.Group);
+        return ThreadRights.TakeStance.Validate(rolesInGroup);
+    }
 
     public static Refusal? ValidateSide(ThreadBook book, Stance stance, Actor.Person by) => stance switch
     {

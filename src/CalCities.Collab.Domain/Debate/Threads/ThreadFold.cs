@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>What each event does to the state that <see cref="ThreadDecider"/> decides by.</summary>
+/// <summary>
+/// Applies each event to the state that <see cref="ThreadDecider"/> reads. An opened thread's state is held in a
+/// <see cref="ThreadBook"/>, which has an <see cref="Entry"/> for each post.
+/// </summary>
 internal static class ThreadFold
 {
     private static readonly ImmutableHashSet<string> NoIds = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
@@ -21,23 +24,24 @@ internal static class ThreadFold
     public static DiscussionThread After(DiscussionThread state, Recorded<ThreadEvent> recorded) => (state, recorded.Event) switch
     {
         (DiscussionThread.Unopened, ThreadEvent.Opened e) => new DiscussionThread.Open(NewBook(e, ThreadDecider.AuthorOf(recorded))),
-        (DiscussionThread.Open t, ThreadEvent.Closed) => new DiscussionThread.Closed(After(t.Book, recorded), ""),
-        (DiscussionThread.Open t, _) => new DiscussionThread.Open(After(t.Book, recorded)),
-        (DiscussionThread.Closed t, ThreadEvent.Reopened) => new DiscussionThread.Open(After(t.Book, recorded)),
-        (DiscussionThread.Closed t, ThreadEvent.OutcomeStated e) => new DiscussionThread.Closed(After(t.Book, recorded), e.Text),
-        (DiscussionThread.Closed t, _) => t with { Book = After(t.Book, recorded) },
+        (DiscussionThread.Open open, ThreadEvent.Closed) => new DiscussionThread.Closed(BookAfter(open.Book, recorded), Outcome: ""),
+        (DiscussionThread.Open open, _) => new DiscussionThread.Open(BookAfter(open.Book, recorded)),
+        (DiscussionThread.Closed ended, ThreadEvent.Reopened) => new DiscussionThread.Open(BookAfter(ended.Book, recorded)),
+        (DiscussionThread.Closed ended, ThreadEvent.OutcomeStated e) =>
+            new DiscussionThread.Closed(BookAfter(ended.Book, recorded), Outcome: e.Text),
+        (DiscussionThread.Closed ended, _) => ended with { Book = BookAfter(ended.Book, recorded) },
         (DiscussionThread.Unopened, _) =>
             throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
     };
 
-    private static ThreadBook After(ThreadBook book, Recorded<ThreadEvent> recorded)
+    private static ThreadBook BookAfter(ThreadBook book, Recorded<ThreadEvent> recorded)
     {
         var happened = recorded.Event;
         var by = ThreadDecider.AuthorOf(recorded);
         if (CountsAsWriting(happened))
             book = book with { Writers = book.Writers.Add(by.Value) };
 
-        // A thread that was just made group-only can be opened to all again. Any later event but a new title ends that.
+        // A thread that was just made group-only can be opened to all again, but only until the next event other than a new title.
         if (book.MayUndoGroupOnly && happened is not ThreadEvent.Retitled)
             book = book with { MayUndoGroupOnly = false };
 
@@ -62,8 +66,8 @@ internal static class ThreadFold
             ThreadEvent.Summarized => book with { SummaryRevision = book.SummaryRevision + 1 },
 
             ThreadEvent.Retitled e => book with { About = book.About with { Title = e.Title } },
-            ThreadEvent.ReadersSet { Readers: var to } =>
-                book with { About = book.About with { Readers = to }, MayUndoGroupOnly = to == Readers.GroupOnly },
+            ThreadEvent.ReadersSet e =>
+                book with { About = book.About with { Readers = e.Readers }, MayUndoGroupOnly = e.Readers == Readers.GroupOnly },
             ThreadEvent.BillSet e => book with
             {
                 About = book.About with { Bill = e.Bill },
@@ -140,6 +144,7 @@ internal static class ThreadFold
         return book with { Posts = book.Posts.Add(e.Post.Value, post) };
     }
 
+    /// <summary>An edit clears the post's agreements, which were given to the earlier text.</summary>
     private static Entry Edited(Entry post, ThreadEvent.Edited e) => post with
     {
         RevisionLengths = post.RevisionLengths.Add(e.Body.Length),

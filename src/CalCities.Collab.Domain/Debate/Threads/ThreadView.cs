@@ -5,8 +5,8 @@ using CalCities.Collab.Groups;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// What pages show of a thread. Posts stand in order of writing; a post's number is its place from 1. For pages it comes through
-/// <see cref="ThreadVisibility"/>, which puts posts without their words where a viewer may not read them.
+/// What pages show of a thread. Posts are in the order of writing, and are numbered from 1. Pages get the view through
+/// <see cref="ThreadVisibility"/>, which removes the text of the posts that a viewer may not read.
 /// </summary>
 public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
 {
@@ -23,35 +23,35 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>Null before the thread is opened.</summary>
     public ThreadHead? Head { get; private init; }
 
-    /// <summary>Who closed it and when; null while it is open.</summary>
+    /// <summary>Who closed the thread and when. Null while the thread is open.</summary>
     public ThreadClosing? Closing { get; private init; }
 
     public ImmutableList<PostView> Posts { get; private init; } = [];
 
-    /// <summary>Pinned posts, first pinned first.</summary>
+    /// <summary>The pinned posts, in the order in which they were pinned.</summary>
     public ImmutableArray<PostId> Pins { get; private init; } = [];
 
     /// <summary>The ids of each post's replies, for posts that have any.</summary>
     public ImmutableDictionary<PostId, ImmutableList<PostId>> Replies { get; private init; } = [];
 
-    /// <summary>Everyone whom the open-meeting guard would count here.</summary>
+    /// <summary>The members who have taken part, as the open-meeting guard counts them.</summary>
     public ImmutableHashSet<MemberId> Speakers { get; private init; } = [];
 
-    /// <summary>Its changes of bill and group, oldest first.</summary>
+    /// <summary>The events that changed the thread's bill or group, oldest first.</summary>
     public ImmutableArray<Recorded<ThreadEvent>> Repairs { get; private init; } = [];
 
-    /// <summary>Each motion and poll in their order, with the last post before it.</summary>
+    /// <summary>The proposed motions and polls, oldest first. Each has the last post that was written before it.</summary>
     public ImmutableArray<(GroupQuestion Question, PostId? After, DateTimeOffset At)> Cards { get; private init; } = [];
 
     public ImmutableArray<AnswerRequest> Requests { get; private init; } = [];
 
-    /// <summary>Null while there is none.</summary>
+    /// <summary>Null while the thread has no summary.</summary>
     public Summary? Summary { get; private init; }
 
-    /// <summary>How often the summary was written or removed: a new one names the revision that it replaces.</summary>
+    /// <summary>How many times the summary was written or removed. A new summary names the revision that it replaces.</summary>
     public int SummaryRevision { get; private init; }
 
-    /// <summary>In the order in which they were proposed. Those that <see cref="IsShown"/> denies reach only some viewers.</summary>
+    /// <summary>The proposed motions, oldest first. Only some viewers get a motion for which <see cref="IsShown"/> is false.</summary>
     public ImmutableArray<Proposal> Proposals { get; private init; } = [];
 
     public ImmutableArray<StrawPoll> Polls { get; private init; } = [];
@@ -59,19 +59,28 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>The proposed motions that the chair has sent to the agenda.</summary>
     public ImmutableArray<Submission> Submissions { get; private init; } = [];
 
-    /// <summary>The posts as everyone who reads the thread sees them: the same list until one is hidden or withdrawn.</summary>
+    /// <summary>The posts, without the text of hidden and withdrawn ones. While there are none, this is the same object as Posts.</summary>
     internal ImmutableList<PostView> PostsForAll { get; private init; } = [];
 
-    /// <summary>Made once, so that pages can tell by reference that these have not changed.</summary>
+    /// <summary>The proposed motions that all readers see. The array is stored, so that pages can compare it by reference.</summary>
     private ImmutableArray<Proposal> ProposalsForAll { get; init; } = [];
 
+    /// <summary>The submissions, without the text of withdrawn briefs.</summary>
     private ImmutableArray<Submission> SubmissionsForAll { get; init; } = [];
 
+    /// <summary>Each post's index in <see cref="Posts"/>, by the post's id.</summary>
     private ImmutableDictionary<string, int> Places { get; init; } = ImmutableDictionary.Create<string, int>(StringComparer.Ordinal);
 
-    /// <summary>Its bill, and the numbers that this had before. Agendas that were posted then still name those.</summary>
-    public IEnumerable<BillId> BillNumbers() => Repairs.Select(repair => repair.Event).OfType<ThreadEvent.BillSet>().Reverse()
-        .TakeWhile(set => set.IsRenumbering).Select(set => set.Before).Prepend(Head?.Bill).OfType<BillId>().Distinct();
+    /// <summary>The ids of the hidden and withdrawn posts.</summary>
+    private ImmutableHashSet<string> Removed { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
+
+    /// <summary>The thread's bill, then the bill's earlier numbers, newest first. Older agendas still use the earlier numbers.</summary>
+    public IEnumerable<BillId> BillNumbers()
+    {
+        var changesNewestFirst = Repairs.Select(repair => repair.Event).OfType<ThreadEvent.BillSet>().Reverse();
+        var earlierNumbers = changesNewestFirst.TakeWhile(change => change.IsRenumbering).Select(change => change.Before);
+        return earlierNumbers.Prepend(Head?.Bill).OfType<BillId>().Distinct();
+    }
 
     public static ThreadView Blank(StreamId stream) => new(new ThreadId(stream.Key));
 
@@ -82,11 +91,17 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     public PostView? AnswerTo(PostView question) =>
         question.Answer is { } id && Find(id) is { State: PostState.Standing } answer ? answer : null;
 
-    /// <summary>Whether all readers see a proposed motion: it is not withdrawn, and not made from a post that is hidden now.</summary>
-    public bool IsShown(Proposal proposal) =>
-        proposal.WithdrawnBy is null && (proposal.From is not { } from || Find(from) is { State: not PostState.Hidden, Withheld: null });
+    /// <summary>True if all readers see a proposed motion: it isn't withdrawn, or made from a post that is hidden or withheld.</summary>
+    public bool IsShown(Proposal proposal)
+    {
+        if (proposal.WithdrawnBy is not null)
+            return false;
+        if (proposal.From is not { } sourcePost)
+            return true;
+        return Find(sourcePost) is { State: not PostState.Hidden, Withheld: null };
+    }
 
-    /// <summary>The words a quote names; null when the quoted post is hidden or withdrawn now (from this viewer).</summary>
+    /// <summary>The text that a quote refers to. Null if the quoted post is now hidden or withdrawn.</summary>
     public string? Excerpt(Quote quote)
     {
         if (Find(quote.Of) is not { State: PostState.Standing } post || quote.Revision >= post.Revisions.Length)
@@ -95,9 +110,14 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         }
 
         var body = post.Revisions[quote.Revision].Body;
-        var (start, end) = (quote.Start, quote.Start + quote.Length);
-        start += start < body.Length && char.IsLowSurrogate(body[start]) ? 1 : 0;      // never half a character
-        end -= end < body.Length && char.IsLowSurrogate(body[end]) ? 1 : 0;
+        var start = quote.Start;
+        var end = quote.Start + quote.Length;
+
+        // An excerpt never begins or ends in the middle of a surrogate pair.
+        if (start < body.Length && char.IsLowSurrogate(body[start]))
+            start++;
+        if (end < body.Length && char.IsLowSurrogate(body[end]))
+            end--;
         return start < end ? body[start..end] : null;
     }
 
@@ -115,9 +135,9 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Posted e => Posted(view, e, recorded),
             ThreadEvent.Edited e => view.WithStanceAfter(e).With(e.Post, post => post.Edited(e, recorded.Time)),
             ThreadEvent.Withdrawn e => view.WithoutStanceOf(view.Find(e.Post)!)
-                .With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new(post.By, recorded.Time, null) }),
+                .With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new(post.By, recorded.Time, Reason: null) }),
             ThreadEvent.StanceSet { Stance: Stance.None } => view.WithoutStances(Author(recorded)),
-            ThreadEvent.StanceSet e => view.WithStance(Author(recorded), new(e.Stance, e.By, null)),
+            ThreadEvent.StanceSet e => view.WithStance(Author(recorded), new MemberStance(e.Stance, e.By, Post: null)),
             ThreadEvent.AttachmentRemoved e =>
                 view.With(e.Post, post => post with { RemovedAttachments = post.RemovedAttachments.Add(e.Hash) }),
             ThreadEvent.Agreed e => view.With(e.Post, post => post.AgreedBy(Author(recorded), e.By)),
@@ -127,8 +147,8 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.DuplicateMarked e => view with { Closing = view.Closing! with { DuplicateOf = e.Of } },
             ThreadEvent.Removed => view with { Closing = view.Closing! with { IsRemoved = true } },
             ThreadEvent.Reopened or ThreadEvent.Restored => view with { Closing = null },
-            ThreadEvent.BillSet e => view.Repaired(recorded, view.Head! with { Bill = e.Bill, BillNumber = e.BillNumber }),
-            ThreadEvent.Moved e => view.Repaired(recorded, view.Head! with { Group = e.Group, GroupName = e.GroupName }),
+            ThreadEvent.BillSet e => view.WithRepair(recorded, view.Head! with { Bill = e.Bill, BillNumber = e.BillNumber }),
+            ThreadEvent.Moved e => view.WithRepair(recorded, view.Head! with { Group = e.Group, GroupName = e.GroupName }),
             ThreadEvent.OutcomeStated e => view with { Closing = view.Closing! with { Outcome = e.Text } },
             ThreadEvent.Retitled e => view with { Head = view.Head! with { Title = e.Title } },
             ThreadEvent.ReadersSet e => view with { Head = view.Head! with { Readers = e.Readers, WasNarrowed = true } },
@@ -150,9 +170,12 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             IAboutRequest => view with { Requests = AnswerRequest.Fold(view.Requests, recorded) },
             IAboutSubmission => view with { Submissions = Submission.Fold(view.Submissions, recorded) },
         };
-        if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn
-            or IAboutProposal or IAboutSubmission or IAboutWithholding)
-            next = next.Reviewed();
+
+        var mayChangeWhatIsWithheld = recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn
+            or IAboutProposal or IAboutSubmission or IAboutWithholding;
+        if (mayChangeWhatIsWithheld)
+            next = next.WithWithheldPartsUpdated();
+
         var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack
             or ThreadEvent.StanceSet or ThreadEvent.ChoiceRepeated;
         return next with
@@ -170,31 +193,35 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>The view without the texts that may repeat a removed post, and without others' proposals that were taken down.</summary>
     internal ThreadView WithoutWithheld(MemberId viewer)
     {
-        if (Summary is not { IsWithheld: true } && Proposals == ProposalsForAll && Submissions == SubmissionsForAll)
+        var withholdsNothing = Summary is not { IsWithheld: true } && Proposals == ProposalsForAll && Submissions == SubmissionsForAll;
+        if (withholdsNothing)
             return this;
-        var ownsOne = Proposals.Any(proposal => proposal.Proposer == viewer && !IsShown(proposal));
+
+        var ownsWithheldProposal = Proposals.Any(proposal => proposal.Proposer == viewer && !IsShown(proposal));
         return this with
         {
             Summary = Summary is { IsWithheld: true } ? Summary with { Text = "" } : Summary,
-            Proposals = ownsOne ? Proposals.RemoveAll(proposal => proposal.Proposer != viewer && !IsShown(proposal)) : ProposalsForAll,
+            Proposals = ownsWithheldProposal
+                ? Proposals.RemoveAll(proposal => proposal.Proposer != viewer && !IsShown(proposal))
+                : ProposalsForAll,
             Submissions = SubmissionsForAll,
         };
     }
 
-    /// <summary>Works out again what is withheld from most readers.</summary>
-    private ThreadView Reviewed() => this with
+    /// <summary>Recomputes which summary, proposed motions and briefs are withheld from most readers.</summary>
+    private ThreadView WithWithheldPartsUpdated() => this with
     {
         Summary = Summary is null ? null : Summary with { IsWithheld = !AllStand(Summary.Cites) },
         ProposalsForAll = Proposals.RemoveAll(proposal => !IsShown(proposal)),
-        SubmissionsForAll = Submissions.Any(sent => sent.Brief is { IsWithdrawn: true })
+        SubmissionsForAll = Submissions.Any(submission => submission.Brief is { IsWithdrawn: true })
             ? [.. Submissions.Select(WithoutWithdrawnBrief)]
             : Submissions,
     };
 
-    private static Submission WithoutWithdrawnBrief(Submission sent) =>
-        sent.Brief is { IsWithdrawn: true } brief ? sent with { Brief = brief with { Text = "" } } : sent;
+    private static Submission WithoutWithdrawnBrief(Submission submission) =>
+        submission.Brief is { IsWithdrawn: true } brief ? submission with { Brief = brief with { Text = "" } } : submission;
 
-    /// <summary>The view with the words of hidden and withdrawn posts left to these authors alone (null: to all who wrote them).</summary>
+    /// <summary>The view without the text of hidden and withdrawn posts, except for the posts that the viewer wrote.</summary>
     internal ThreadView CutFor(MemberId viewer)
     {
         if (ReferenceEquals(Posts, PostsForAll))
@@ -205,14 +232,12 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         var posts = PostsForAll;
         foreach (var key in Removed.Where(key => Posts[Places[key]].Author == viewer))
         {
-            posts = posts.SetItem(Places[key], Posts[Places[key]]);
+            var place = Places[key];
+            posts = posts.SetItem(place, Posts[place]);
         }
 
         return this with { Posts = posts, PostsForAll = posts, BeforeCut = BeforeCut ?? Posts };
     }
-
-    /// <summary>The ids of posts whose words only some may read.</summary>
-    private ImmutableHashSet<string> Removed { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 
     private static ThreadView Posted(ThreadView view, ThreadEvent.Posted e, Recorded<ThreadEvent> recorded)
     {
@@ -250,7 +275,10 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         };
     }
 
-    /// <summary>A reply to a reply names that one in its quote, and the first post of the exchange as its parent.</summary>
+    /// <summary>
+    /// Lists a new reply under the post that it answers. A reply to a reply has the first post of the exchange as its parent,
+    /// so only its quote says which post it answers.
+    /// </summary>
     private ImmutableDictionary<PostId, ImmutableList<PostId>> RepliesWith(PostView post)
     {
         if (post.InReplyTo is not { } parent)
@@ -259,7 +287,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         return Replies.SetItem(answered, Replies.GetValueOrDefault(answered, []).Add(post.Id));
     }
 
-    private ThreadView Repaired(Recorded<ThreadEvent> recorded, ThreadHead head) =>
+    private ThreadView WithRepair(Recorded<ThreadEvent> recorded, ThreadHead head) =>
         this with { Head = head, Repairs = Repairs.Add(recorded) };
 
     private ImmutableArray<(GroupQuestion, PostId?, DateTimeOffset)> CardsAfter(Recorded<ThreadEvent> recorded) => recorded.Event switch
@@ -271,8 +299,8 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
 
     private static ThreadView AnswerMarked(ThreadView view, ThreadEvent.AnswerMarked e)
     {
-        if (view.Find(e.Question)!.Answer is { } earlier)
-            view = view.With(earlier, post => post with { AnswerOf = post.AnswerOf.Remove(e.Question) });
+        if (view.Find(e.Question)!.Answer is { } earlierAnswer)
+            view = view.With(earlierAnswer, post => post with { AnswerOf = post.AnswerOf.Remove(e.Question) });
         if (e.Answer is { } answer)
             view = view.With(answer, post => post with { AnswerOf = post.AnswerOf.Add(e.Question) });
         return view.With(e.Question, post => post with { Answer = e.Answer });
@@ -282,12 +310,13 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     {
         var place = Places[id.Value];
         var post = change(Posts[place]);
-        var removed = post.State == PostState.Standing ? Removed.Remove(id.Value) : Removed.Add(id.Value);
+        var isStanding = post.State == PostState.Standing;
+        var removed = isStanding ? Removed.Remove(id.Value) : Removed.Add(id.Value);
         var posts = Posts.SetItem(place, post);
         return this with
         {
             Posts = posts,
-            PostsForAll = removed.IsEmpty ? posts : PostsForAll.SetItem(place, post.State == PostState.Standing ? post : post.WithoutWords()),
+            PostsForAll = removed.IsEmpty ? posts : PostsForAll.SetItem(place, isStanding ? post : post.WithoutWords()),
             Removed = removed,
         };
     }
@@ -301,10 +330,10 @@ public sealed record ThreadHead(
     string Title, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, Readers Readers, MemberId OpenedBy, Byline By,
     DateTimeOffset At)
 {
-    /// <summary>It began open to all members, and was limited to its group at some time.</summary>
+    /// <summary>True if the thread began open to all members, and was later limited to its group.</summary>
     public bool WasNarrowed { get; init; }
 
-    /// <summary>It was opened with its bill's item on an agenda, so its first post doesn't start it.</summary>
+    /// <summary>True if the thread was opened for its bill's item on an agenda, and not by its first post.</summary>
     public bool IsForAgenda { get; init; }
 }
 
@@ -315,6 +344,6 @@ public sealed record ThreadClosing(Byline By, DateTimeOffset At)
 
     public ThreadId? DuplicateOf { get; init; }
 
-    /// <summary>It was empty, and is in no list.</summary>
+    /// <summary>True if the thread was removed while empty. A removed thread appears in no list.</summary>
     public bool IsRemoved { get; init; }
 }

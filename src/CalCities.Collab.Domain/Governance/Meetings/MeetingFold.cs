@@ -6,7 +6,8 @@ using CalCities.Collab.Meetings.Record;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Hands an event to the fold of each part that it changes. A fold sees the session as it was before, and returns its own part.
+/// Applies an event to a meeting, by passing the event to the fold of each part that it changes, such as the agenda or the votes.
+/// Each fold of the session sees the session as it was before the event, and returns only its own part.
 /// </summary>
 internal static class MeetingFold
 {
@@ -34,12 +35,13 @@ internal static class MeetingFold
         if (parts.HasFlag(Parts.Lifecycle))
             meeting = FoldLifecycle(meeting, recorded);
 
-        // The minutes keep track of the events to which the clerk may later add a note.
+        // The minutes also keep track of every event to which the clerk may later add a note.
         if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
             meeting = WithPlan(meeting, meeting.ItsPlan with { Minutes = MinutesFold.After(meeting.ItsPlan.Minutes, recorded) });
         return meeting;
     }
 
+    /// <summary>The exception for an event that is impossible in the meeting's current state.</summary>
     public static UnreachableException CannotFollow(Recorded<MeetingEvent> recorded) =>
         new($"{recorded.Event.GetType().Name} can't follow here: {recorded.Stream}, version {recorded.Version}.");
 
@@ -58,18 +60,20 @@ internal static class MeetingFold
         return new Meeting.Sitting(plan, after);
     }
 
-    /// <summary>Folds a report to the meeting, such as that on credentials or on an election held by ballot.</summary>
+    /// <summary>Applies a report that was made to the meeting, such as the credentials report or the result of a ballot election.</summary>
     private static Meeting FoldReport(Meeting meeting, MeetingEvent.Reported e)
     {
         if (meeting is Meeting.Adjourned ended)
             return ended with { Session = WithWinners(ended.Session, e) };
+
+        // A report changes nothing before the meeting is called to order.
         if (meeting is not Meeting.Sitting sitting || sitting.Session.Phase == Phase.RollOpen)
             return meeting;
 
         var before = sitting.Session;
         var isElection = e.Subject == CredentialRules.Election;
 
-        // Meetings that began under an older form of the minutes record no endings of items.
+        // Meetings that began under an older form of the minutes don't record how their items ended.
         var endsItem = isElection && before.RecordsHowItemsEnd();
         var after = WithWinners(before, e) with
         {
@@ -97,7 +101,7 @@ internal static class MeetingFold
         (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new Roll(), e),
         (Meeting.Sitting(var plan, var session), MeetingEvent.RollOpened e) => Opened(plan, session.Roll, e),
 
-        // A roll that was opened by mistake can be closed again, and the meeting is then only planned.
+        // A roll that was opened by mistake can be closed again, which returns the meeting to Planned.
         (Meeting.Sitting(var plan, _), MeetingEvent.RollClosed) => new Meeting.Planned(plan),
         (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded) =>
             new Meeting.Adjourned(plan, session),

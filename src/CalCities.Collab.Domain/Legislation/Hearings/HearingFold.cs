@@ -8,8 +8,11 @@ internal static class HearingFold
     public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
     {
         HearingEvent.Announced e => view with { Committee = HearingView.OrIfEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
+
+        // Arranged holds the arrangements that staff entered. Rearranged only announces that the hour or the room has changed.
         HearingEvent.Arranged e => view with { ByStaff = e.Words },
         HearingEvent.Rearranged => view,
+
         HearingEvent.Listed e => Listed(view, e),
         HearingEvent.VoteMarked e => VoteMarked(view, e),
         HearingEvent.Reported e => Reported(view, e, recorded),
@@ -38,16 +41,19 @@ internal static class HearingFold
         var before = FindOrCreate(view, listed.Bill, listed.Number);
         var statusFromAllSources = listed.Now;
         var after = before.ListedBy(source, listed).WithRecordedCancellation(statusFromAllSources);
-        if (after.ByStaff == before.ByStaff)
+        var isStaffStatusUnchanged = after.ByStaff == before.ByStaff;
+        if (isStaffStatusUnchanged)
             return after;
 
-        // A bill that is canceled while the whole hearing is canceled comes back with the hearing.
+        // A bill that is canceled while the whole hearing is canceled is scheduled again when the hearing is.
         return after with { IsOffWithHearing = view.IsCancelled && after.ByStaff == HearingStatus.Cancelled };
     }
 
     private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
     {
         var bill = e.Mark.ApplyTo(view.Find(e.Bill)!);
+
+        // Calling is the bill whose roll is being called. The next report clears it.
         return WithBill(view, bill) with { Calling = e.Bill, MarkCount = view.MarkCount + 1 };
     }
 
@@ -80,6 +86,7 @@ internal static class HearingFold
         return WithNewOutcome(view, bill, recorded);
     }
 
+    /// <summary>A report that is struck (taken back) stays in the list, marked with who struck it.</summary>
     private static HearingView Struck(HearingView view, HearingEvent.Struck e, Recorded<HearingEvent> recorded)
     {
         var bill = view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { StruckBy = e.By });
@@ -94,11 +101,12 @@ internal static class HearingFold
         return WithNewOutcome(view, bill, recorded);
     }
 
+    /// <summary>Stores the Legislature's own record of what happened to a bill in this hearing.</summary>
     private static HearingView RecordTaken(HearingView view, HearingEvent.RecordTaken e, Recorded<HearingEvent> recorded)
     {
-        var named = view with { Committee = HearingView.OrIfEmpty(view.Committee, e.Record.Committee) };
+        var withCommittee = view with { Committee = HearingView.OrIfEmpty(view.Committee, e.Record.Committee) };
         var bill = FindOrCreate(view, e.Bill, e.Number) with { Record = e.Record };
-        return WithNewOutcome(named, bill, recorded);
+        return WithNewOutcome(withCommittee, bill, recorded);
     }
 
     /// <summary>Puts a changed bill into the view, with its outcome worked out again.</summary>
@@ -121,7 +129,7 @@ internal static class HearingFold
     private static BillHeard FindOrCreate(HearingView view, BillId bill, string number) =>
         view.Find(bill) ?? BillHeard.New(bill, number);
 
-    /// <summary>Bills without a known place in the file come after the others, by kind and number.</summary>
+    /// <summary>Sorts by place in the file, which is the hearing's agenda. Bills without a place come last, by kind and number.</summary>
     private static ImmutableArray<BillHeard> InFileOrder(IEnumerable<BillHeard> bills) =>
     [
         .. bills

@@ -5,27 +5,27 @@ namespace CalCities.Collab.Threads.Writing;
 /// <summary>Joins a draft's text, which the browser sends in parts because a circuit's messages are small (draft-saver.js).</summary>
 internal sealed class DraftParts
 {
-    /// <summary>So many parts hold the longest draft.</summary>
+    /// <summary>This many parts are enough for the longest draft.</summary>
     private const int MaxParts = 20;
 
     private readonly StringBuilder text = new();
 
-    /// <summary>The revision whose parts are coming. Null after a part that was out of order or too long.</summary>
+    /// <summary>The revision of the draft that is being received. Null after a part that was out of order or too long.</summary>
     private long? revision;
 
-    private int count;
+    private int partCount;
 
-    /// <summary>A first part starts a new text.</summary>
+    /// <summary>Appends a part. The part at index 0 starts a new text.</summary>
     public void Add(long partsRevision, int index, string? part)
     {
         if (index == 0)
         {
             text.Clear();
             revision = partsRevision;
-            count = 0;
+            partCount = 0;
         }
 
-        var isNext = partsRevision == revision && index == count;
+        var isNext = partsRevision == revision && index == partCount;
         var fits = part is not null && index < MaxParts && text.Length + part.Length <= IDraftsAndMarksGrain.MaxTextLength;
         if (!isNext || !fits)
         {
@@ -34,9 +34,10 @@ internal sealed class DraftParts
         }
 
         text.Append(part);
-        count++;
+        partCount++;
     }
 
-    /// <summary>Null unless all of this draft's parts have come.</summary>
-    public string? TextOf(WrittenPost written) => written.Revision == revision && written.Parts == count ? text.ToString() : null;
+    /// <summary>The joined text. Null unless all parts of this draft have arrived.</summary>
+    public string? TextOf(WrittenPost written) =>
+        written.Revision == revision && written.Parts == partCount ? text.ToString() : null;
 }

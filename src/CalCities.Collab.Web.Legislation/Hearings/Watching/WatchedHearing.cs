@@ -6,10 +6,10 @@ using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Hearings.Watching;
 
-/// <summary>A bill of a hearing as every watcher sees it. Position is null where the league has none.</summary>
+/// <summary>A bill in a hearing's file (its agenda), as every watcher sees it. Position is null if the league has none.</summary>
 public sealed record BillInFile(BillHeard Heard, int Item, string Subject, string Status, WatchedPosition? Position)
 {
-    /// <summary>The id of the element that shows its status, which a member's own list repeats.</summary>
+    /// <summary>The id of the element that shows the bill's status. A member's own list repeats that status.</summary>
     public string StatusId => $"status-{Heard.Bill}";
 }
 
@@ -22,16 +22,19 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
     /// </summary>
     public bool? AsksForAye()
     {
-        if (PositionDecider.GetFact(View) is not PositionFact { Words.Position: { } position } league)
+        if (PositionDecider.GetFact(View) is not PositionFact { Words.Position: { } position } fact)
             return null;
 
-        var isBallotMeasure = league.OnBallot is not "";
-        if (isBallotMeasure || league.IsDeclined)
+        var isBallotMeasure = fact.OnBallot is not "";
+        var wasNotReaffirmed = fact.IsDeclined;
+        if (isBallotMeasure || wasNotReaffirmed)
             return null;
-        return league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
+
+        var holdsOnCurrentText = fact.IsFreshOn(Prints);
+        return holdsOnCurrentText ? PositionFact.AsksForAye(position) : null;
     }
 
-    /// <summary>"The league opposes it."; empty unless it asks for a vote.</summary>
+    /// <summary>A sentence such as "The league opposes it." Empty unless the league asks for a vote.</summary>
     public string InWords() => AsksForAye() switch
     {
         true => "The league supports it.",
@@ -41,12 +44,12 @@ public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint
     };
 }
 
-/// <summary>What is known of a hearing's bills beside the hearing itself. Row is null for a hearing that no list has.</summary>
+/// <summary>What a hearing's page needs besides the hearing itself. Row is its entry in the list of hearings, if it has one.</summary>
 public sealed record HearingBackground(
     HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions,
     Legislature Legislature, HearingMembers? Members)
 {
-    /// <summary>The cities' own positions. Each is for that city's officials alone.</summary>
+    /// <summary>The cities' own positions. Only a city's officials may see that city's position.</summary>
     public FrozenDictionary<(Cities.CityId, BillId), CitySide> OwnSides { get; init; } = [];
 
     /// <summary>Null if the city has recorded no position, and the league asks for no vote.</summary>
@@ -57,36 +60,41 @@ public sealed record HearingBackground(
 /// <summary>A hearing as every watcher sees it.</summary>
 public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile? UpNow, BillInFile? Next, bool IsLive, bool IsOver)
 {
-    /// <summary>A bill that waits behind more than this shows no count, which would change with every result of a suspense file.</summary>
-    private const int MaxCounted = 50;
+    /// <summary>
+    /// A bill that is further away than this shows no exact count. A suspense file decides hundreds of bills in quick
+    /// succession, and every count would change with each result.
+    /// </summary>
+    private const int MaxBillsAway = 50;
 
-    /// <summary>The announcements go to every watcher with each vote, so they name few reports that were taken back.</summary>
-    private const int MaxTakenBack = 10;
+    /// <summary>The announcements go to every watcher with each vote, so they list only a few reports that were taken back.</summary>
+    private const int MaxAnnouncedTakeBacks = 10;
 
     /// <summary>The bill with the latest report.</summary>
     public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
 
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
-    public BillInFile? Featured => UpNow ?? Latest ?? FirstOfLeague;
+    public BillInFile? Featured => UpNow ?? Latest ?? FirstWithLeaguePosition;
 
     /// <summary>The first bill on which the league asks for a vote, or else the first with any position.</summary>
-    private BillInFile? FirstOfLeague =>
+    private BillInFile? FirstWithLeaguePosition =>
         ScheduledWithPosition.FirstOrDefault(bill => bill.Position!.AsksForAye() is not null) ?? ScheduledWithPosition.FirstOrDefault();
 
+    /// <summary>"Set" is the Legislature's word for a bill that is scheduled to be heard.</summary>
     private IEnumerable<BillInFile> ScheduledWithPosition =>
         Bills.Where(bill => bill is { Heard.Standing: HearingStatus.Set, Position.View.InForce: not null });
 
     /// <summary>For screen readers: what was taken back, and the latest report, unless a later one was taken back.</summary>
     public IEnumerable<string> Announcements()
     {
-        var struck = (from bill in Bills
-                      from entry in bill.Heard.Entries
-                      where entry.StruckBy is not null
-                      orderby entry.Entry
-                      select (bill.Heard.Number, entry.Entry, entry.Moment)).ToList();
-        foreach (var (number, _, moment) in struck.TakeLast(MaxTakenBack))
+        // Entry is a report's serial number within the hearing, and Moment is what was reported.
+        var takenBack = (from bill in Bills
+                         from report in bill.Heard.Entries
+                         where report.StruckBy is not null
+                         orderby report.Entry
+                         select (bill.Heard.Number, report.Entry, report.Moment)).ToList();
+        foreach (var (number, _, moment) in takenBack.TakeLast(MaxAnnouncedTakeBacks))
             yield return $"{number}: taken back: {HearingWords.Of(moment).TrimEnd('.')}.";
-        if (Latest is { Heard: var heard } && struck.TrueForAll(one => one.Entry < heard.Last!.Entry))
+        if (Latest is { Heard: var heard } && takenBack.TrueForAll(report => report.Entry < heard.Last!.Entry))
             yield return $"{heard.Number}: {HearingWords.LastOf(heard).TrimEnd('.')}.";
     }
 
@@ -95,7 +103,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
         var isOver = HasEnded(view);
         var lastReportAt = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.Last?.At);
 
-        // The row from the list of hearings may lag behind the view, so it is brought up to date first.
+        // The row from the list of hearings may lag behind the view, so the row is brought up to date first.
         var row = background.Row is null ? null : background.Row with { Heard = lastReportAt, IsOver = isOver };
         var isLive = row?.IsLive(now) == true;
         var upNow = isLive ? view.UpNow : null;
@@ -118,17 +126,18 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
         HearingView view, HearingBackground background, BillHeard? upNow, List<BillHeard> waiting)
     {
         var waitingAhead = waiting.Index().ToDictionary(entry => entry.Item.Bill, entry => entry.Index);
-        var isFloor = background.Row is { Hearing.IsFloor: true };
+        var isFloorSession = background.Row is { Hearing.IsFloor: true };
         var bills = ImmutableArray.CreateBuilder<BillInFile>();
         foreach (var bill in view.Bills)
         {
-            if (isFloor && bill.Standing == HearingStatus.Gone)
+            var isNoLongerListed = bill.Standing == HearingStatus.Gone;
+            if (isFloorSession && isNoLongerListed)
                 continue;
 
             var status = bill == upNow ? "Up now" : StatusOf(bill, waitingAhead);
             var subject = background.Subjects.GetValueOrDefault(bill.Bill, "");
             var position = background.Positions.GetValueOrDefault(bill.Bill);
-            bills.Add(new BillInFile(bill, bills.Count + 1, subject, status, position));
+            bills.Add(new BillInFile(bill, Item: bills.Count + 1, subject, status, position));
         }
 
         return bills.ToImmutable();
@@ -147,7 +156,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     private static string DistanceInWords(int ahead) => ahead switch
     {
         0 => "Next",
-        < MaxCounted => $"{ahead + 1} bills away",
-        _ => $"More than {MaxCounted} bills away",
+        < MaxBillsAway => $"{ahead + 1} bills away",
+        _ => $"More than {MaxBillsAway} bills away",
     };
 }

@@ -18,9 +18,10 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
     /// <inheritdoc cref="PressKnowledge.Earlier"/>
     public string[]? Earlier { get; init; }
 
-    /// <summary>The id of the press that this one undoes. If that one was refused, this one is not sent.</summary>
+    /// <summary>The id of the press that this one undoes. If the earlier press was refused, the undo is not sent.</summary>
     public string? Undoes { get; init; }
 
+    /// <summary>What the page knew at the press. A decider uses this so that a late press can't override a newer choice.</summary>
     public PressKnowledge Knew => new(Seen, [.. Earlier ?? []]);
 
     /// <summary>Writes a command as the value of a button's data-press.</summary>
@@ -46,11 +47,11 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
             return null;
         try
         {
-            var read = Command.Deserialize(type, Kinds.Json)!;
+            var parsed = Command.Deserialize(type, Kinds.Json)!;
 
-            // The reader accepts combined enum names, such as "No, Abstain". Writing such a value throws, which rejects it.
-            _ = Kinds.Write(read);
-            return read;
+            // Deserializing accepts combined enum names, such as "No, Abstain". Writing such a value throws, so it ends up as null.
+            _ = Kinds.Write(parsed);
+            return parsed;
         }
         catch (JsonException)
         {

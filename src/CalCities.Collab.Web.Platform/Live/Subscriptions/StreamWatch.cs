@@ -11,10 +11,12 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     where TVisibility : IVisibility<TView, TEvent>
     where TView : class, IView<TView, TEvent>
 {
-    private static readonly TimeSpan SignalEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinSignalInterval = TimeSpan.FromSeconds(2);
 
     private readonly SharedStream<TView, TEvent> shared;
     private readonly ReaderFilter<StreamSnapshot<TView, TEvent>, Seen<TView>> filter;
+
+    /// <summary>The view before the visibility rule is applied. Refresh sets it together with View and Viewer.</summary>
     private TView? unfiltered;
 
     /// <summary>The privacy settings of the group that can hide this stream from the reader. Most readers never need them.</summary>
@@ -23,9 +25,11 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     /// <summary>What the page last rendered. The properties can be newer, since CatchUp updates them without a render.</summary>
     private PageValues rendered;
 
+    /// <summary>True if the page asked that its reader be listed among those who are here.</summary>
     private bool showsPresence;
+
     private bool isConnected = true;
-    private bool isHere;
+    private bool isListedAsPresent;
     private bool isDisposed;
     private long? lastSignalAt;
 
@@ -33,11 +37,11 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         : base(topics, stream, member, dispatch)
     {
         showsPresence = present;
-        filter = new(static (viewer, now) => now.SeenBy<TVisibility>(viewer), topics.Logger);
+        filter = new(static (viewer, snapshot) => snapshot.SeenBy<TVisibility>(viewer), topics.Logger);
         shared = topics.Join<TView, TEvent>(stream, this);
     }
 
-    /// <summary>The version up to which an API client may be told now that something happened.</summary>
+    /// <summary>The latest version that an API client may be sent for now. Later versions could let it count hidden ballots.</summary>
     public long ApiVersionLimit
     {
         get
@@ -49,16 +53,18 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
 
     private protected override SharedView Shared => shared;
 
+    /// <summary>Exempts this watch from throttling, which suits a subscriber that renders nothing.</summary>
     public void NotifyAtOnce() => shared.NotifyAtOnce(this);
 
-    public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) => Reach(outcome.Version, cancel);
+    public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) =>
+        WaitForVersion(outcome.Version, cancel);
 
     /// <summary>Waits ten seconds at most until the view includes every command that was acknowledged before this call.</summary>
     public async Task<bool> CatchUp(CancellationToken cancel)
     {
         var grain = Topics.Source.Stream<TEvent>(Stream);
         var committedVersion = await grain.CommittedVersion().WaitAsync(cancel);
-        return await Reach(committedVersion, cancel);
+        return await WaitForVersion(committedVersion, cancel);
     }
 
     /// <summary>Catches up in the same way, but returns false instead of throwing when the stream can't be read.</summary>
@@ -79,7 +85,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     {
         if (View is null)
             return;
-        var isTooSoon = lastSignalAt is { } last && Topics.Clock.GetElapsedTime(last) < SignalEvery;
+        var isTooSoon = lastSignalAt is { } last && Topics.Clock.GetElapsedTime(last) < MinSignalInterval;
         if (isTooSoon)
             return;
 
@@ -88,7 +94,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     }
 
     /// <summary>
-    /// The next events after a version, up to <see cref="ApiVersionLimit"/>. One that is hidden from the reader comes as null.
+    /// The next events after a version, up to <see cref="ApiVersionLimit"/>. An event that is hidden from the reader comes as null.
     /// </summary>
     public async ValueTask<ImmutableArray<(long Version, Recorded<TEvent>? Event)>> EventsAfter(long after)
     {
@@ -134,20 +140,21 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     {
         lock (Gate)
         {
-            var now = shared.Now;
+            var snapshot = shared.Now;
             try
             {
-                if (rendered.Version == 0)
+                var hasRenderedNoView = rendered.Version == 0;
+                if (hasRenderedNoView)
                     return true;
                 var viewer = CurrentViewer();
-                if (viewer is null || IsHiddenByGroup(viewer, now.View))
+                if (viewer is null || IsHiddenByGroup(viewer, snapshot.View))
                     return true;
 
                 var state = CurrentState();
-                var visibleVersion = TVisibility.PageVersion(viewer, now.View, now.Version);
+                var visibleVersion = TVisibility.PageVersion(viewer, snapshot.View, snapshot.Version);
                 return rendered != new PageValues(viewer, state, visibleVersion, shared.Presence.Current);
             }
-            catch (Exception) // The filter runs into the same failure, and reports it.
+            catch (Exception) // The refresh that follows runs into the same failure in the filter, which reports it.
             {
                 return true;
             }
@@ -178,7 +185,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         }
     }
 
-    private async Task<bool> Reach(long version, CancellationToken cancel)
+    private async Task<bool> WaitForVersion(long version, CancellationToken cancel)
     {
         var isReached = await shared.Reach(version, LongestWait, cancel);
         lock (Gate)
@@ -190,12 +197,12 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     {
         // The state is read before the snapshot, so that "live" never goes with a snapshot from before the stream was loaded.
         var state = CurrentState();
-        var now = shared.Now;
+        var snapshot = shared.Now;
         Viewer = CurrentViewer();
-        unfiltered = now.View;
+        unfiltered = snapshot.View;
 
-        var isHidden = Viewer is not null && IsHiddenByGroup(Viewer, now.View);
-        var seen = isHidden ? default : filter.Apply(Viewer, now);
+        var isHidden = Viewer is not null && IsHiddenByGroup(Viewer, snapshot.View);
+        var seen = isHidden ? default : filter.Apply(Viewer, snapshot);
         View = seen.View;
         Version = seen.Version;
 
@@ -209,7 +216,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
 
     private LiveState CurrentState() => WorstState(privacy?.View.State ?? LiveState.Live);
 
-    /// <summary>A group with hidden seats can hide its streams. They also stay hidden while its settings are unknown.</summary>
+    /// <summary>A group with hidden seats can hide its streams. The streams also stay hidden until its settings are loaded.</summary>
     private bool IsHiddenByGroup(Viewer viewer, TView view)
     {
         var restrictingGroup = FollowRestrictingGroup(viewer, view);
@@ -220,7 +227,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         return !SeatRights.MayReadRecords(viewer.Profile, group, settings);
     }
 
-    /// <summary>Returns the group that can hide the stream from this reader, and follows it from the first time on.</summary>
+    /// <summary>Returns the group that can hide the stream from this reader, and subscribes once to the group's privacy settings.</summary>
     private GroupId? FollowRestrictingGroup(Viewer viewer, TView view)
     {
         var restrictingGroup = TVisibility.RestrictingGroup(viewer, Stream, view);
@@ -233,12 +240,12 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     {
         lock (Gate)
         {
-            var shouldBeHere = showsPresence && isConnected && View is not null;
-            if (isHere == shouldBeHere)
+            var shouldBeListed = showsPresence && isConnected && View is not null;
+            if (isListedAsPresent == shouldBeListed)
                 return;
 
-            isHere = shouldBeHere;
-            if (isHere)
+            isListedAsPresent = shouldBeListed;
+            if (isListedAsPresent)
                 shared.Presence.Arrive(Member);
             else
                 shared.Presence.Depart(Member);

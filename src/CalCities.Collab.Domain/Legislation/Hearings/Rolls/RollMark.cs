@@ -2,14 +2,17 @@ using CalCities.Collab.Bills;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>A legislator's vote as a reporter entered it.</summary>
+/// <summary>A legislator's vote as a reporter entered it. Round tells a bill's roll calls apart when the bill is reconsidered.</summary>
 public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
 {
     /// <summary>The ayes and noes of the bill's latest roll.</summary>
     public static ImmutableArray<MemberVote> VotesOn(BillHeard bill) =>
         [.. bill.Marks.Where(mark => mark.Round == bill.Round).Select(mark => mark.Vote)];
 
-    /// <summary>Removes a roll's votes when its last report is struck. Only staff can remove the votes that staff entered.</summary>
+    /// <summary>
+    /// Removes a roll's votes when its only remaining report is struck (taken back). Only staff can remove the votes that
+    /// staff entered.
+    /// </summary>
     internal static BillHeard AfterStrike(BillHeard bill, Byline by)
     {
         var keepsVotes = bill.IsDone || OpenRoll.Reports(bill).Count > 0;
@@ -31,7 +34,7 @@ public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
         return Vote.Legislator is not null || Vote.Name == other.Vote.Name;
     }
 
-    /// <summary>A mark of "not voting" only takes out the earlier mark.</summary>
+    /// <summary>Replaces the legislator's earlier mark with this one. A mark of "not voting" only removes the earlier mark.</summary>
     internal BillHeard ApplyTo(BillHeard bill)
     {
         var marks = bill.Marks.RemoveAll(Replaces);
