@@ -144,7 +144,7 @@ internal sealed class EmailedReplies(
          select post).LastOrDefault();
 
     private static string? QuestionOf(IncomingMail mail, ThreadView view) =>
-        (from placed in view.Questions
+        (from placed in view.Cards
          where mail.References.Contains(ThreadEmails.ReferenceTo(view.Id, placed.Question), StringComparer.Ordinal)
          select placed.Question.ToString()).LastOrDefault();
 
