@@ -14,11 +14,11 @@ public sealed record PostInsert(DateTimeOffset At, string Text, string Address)
         var cards = from placed in view.Cards
                     where placed.After is not null
                     let card = new PostInsert(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
-                    select (After: placed.After!.Value, Line: card);
+                    select (After: placed.After!.Value, Insert: card);
         var lines = from line in AcceptedChanges(view).Concat(view.Repairs.Select(Repair)).Concat(results)
                     let post = view.Posts.FindLast(post => post.At <= line.At)
                     where post is not null
-                    select (After: post.Id, Line: line);
+                    select (After: post.Id, Insert: line);
         return cards.Concat(lines).OrderBy(placed => placed.Insert.At);
     }
 
