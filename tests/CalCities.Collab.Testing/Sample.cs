@@ -18,10 +18,11 @@ public sealed class Sample
     public static ImmutableArray<TFamily> OfEvery<TFamily>(params object[] given) => [.. OfEvery(typeof(TFamily), given).Cast<TFamily>()];
 
     public static IEnumerable<object> OfEvery(Type family, params object[] given) =>
-        from kind in family.GetNestedTypes()
-        where kind.BaseType == family
-        orderby kind.MetadataToken
-        select new Sample(given).Make(kind, "sample");
+        KindsOf(family).OrderBy(kind => kind.MetadataToken).Select(kind => new Sample(given).Make(kind, "sample"));
+
+    /// <summary>The records that a family's members can be, without the abstract ones that only group them.</summary>
+    public static IEnumerable<Type> KindsOf(Type family) =>
+        family.GetNestedTypes().Where(nested => nested.IsSubclassOf(family) && !nested.IsAbstract);
 
     private object Make(Type type, string name)
     {
@@ -83,7 +84,7 @@ public sealed class Sample
 
         if (type.IsAbstract)
         {
-            return Make(type.GetNestedTypes().First(nested => nested.BaseType == type), name);
+            return Make(KindsOf(type).First(), name);
         }
 
         var constructor = type.GetConstructors(BindingFlags.Public | BindingFlags.Instance)

@@ -12,9 +12,9 @@ public sealed partial class KindsTests
         where type is { IsAbstract: true, IsNested: false } && (IsEventFamily(type) || typeof(ICommand).IsAssignableFrom(type)) && !type.IsInterface
         select type;
 
-    private static IEnumerable<Type> Events => Families.Where(IsEventFamily).SelectMany(family => family.GetNestedTypes());
+    private static IEnumerable<Type> Events => Families.Where(IsEventFamily).SelectMany(Sample.KindsOf);
 
-    private static IEnumerable<Type> Commands => Families.Where(family => !IsEventFamily(family)).SelectMany(family => family.GetNestedTypes());
+    private static IEnumerable<Type> Commands => Families.Where(family => !IsEventFamily(family)).SelectMany(Sample.KindsOf);
 
     public static TheoryData<string> EventKinds => [.. Events.Select(KindOf).Order(StringComparer.Ordinal)];
 

@@ -6,4 +6,15 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 public closed partial record MeetingEvent
 {
+    // The kinds are grouped by slice. A switch over all of them is written as three, because the compiler's time for checking that
+    // a switch is complete grows steeply with its kinds: one switch over all of them takes as long as the rest of the project.
+
+    /// <summary>Something that happens before the meeting: to its time, its agenda or its invitations.</summary>
+    public closed record OfPreparing : MeetingEvent;
+
+    /// <summary>Something that happens in the room.</summary>
+    public closed record OfFloor : MeetingEvent;
+
+    /// <summary>Something that happens to the meeting's record: its minutes and corrections.</summary>
+    public closed record OfRecord : MeetingEvent;
 }

@@ -34,15 +34,30 @@ internal static class MeetingParts
 
     public static Parts ChangedBy(MeetingEvent meetingEvent) => meetingEvent switch
     {
-        Scheduled or Cancelled or RollOpened or RollClosed => Parts.Lifecycle,
-        Adjourned => Parts.Business | Parts.Speakers | Parts.Lifecycle,
+        OfPreparing e => ChangedByPreparing(e),
+        OfFloor e => ChangedOnFloor(e),
+        OfRecord e => ChangedByRecord(e),
+    };
+
+    private static Parts ChangedByPreparing(OfPreparing meetingEvent) => meetingEvent switch
+    {
+        Scheduled or Cancelled => Parts.Lifecycle,
         Rearranged => Parts.Agenda | Parts.Absences,
         ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
         DiscussionSet or BillsPut or BillsTakenBack => Parts.Agenda,
-        ItemPulled => Parts.Agenda | Parts.Business,
         Excused or ExcuseUndone or RegretsSent or RegretsTakenBack => Parts.Absences,
         InvitationAccepted or AcceptanceTakenBack or AnswersRequested or StancesRequested => Parts.Absences,
+
+        // These events change none of the parts above.
+        ItemReturned or ItemDeferred or ReminderSent => Parts.None,
+    };
+
+    private static Parts ChangedOnFloor(OfFloor meetingEvent) => meetingEvent switch
+    {
+        RollOpened or RollClosed => Parts.Lifecycle,
+        Adjourned => Parts.Business | Parts.Speakers | Parts.Lifecycle,
+        ItemPulled => Parts.Agenda | Parts.Business,
         Returned or ChairTaken or ProTemNamed => Parts.Roll,
         CalledToOrder => Parts.Roll | Parts.Business,
         SteppedOut or Left => Parts.Roll | Parts.Speakers,
@@ -60,9 +75,23 @@ internal static class MeetingParts
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
         Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet or BallotRepeated => Parts.Votes,
-        BallotCorrected or VoteCorrected or VoidProposed => Parts.Votes,
-        CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
+        VoidProposed => Parts.Votes,
         BusinessReopened => Parts.Business,
+
+        // These events change none of the parts above.
+        OfficesSettled or ResolutionDecided or PolicyDecided => Parts.None,
+
+        // MeetingFold applies a report itself.
+        Reported => Parts.None,
+
+        // These events are recorded only so that policies can pass them on to other streams.
+        Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,
+    };
+
+    private static Parts ChangedByRecord(OfRecord meetingEvent) => meetingEvent switch
+    {
+        BallotCorrected or VoteCorrected => Parts.Votes,
+        CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         MinutesAmended or AmendmentUndone or ApprovalRedated or NotesTaken => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
@@ -72,10 +101,6 @@ internal static class MeetingParts
         LateRecordEnded => Parts.Lifecycle,
 
         // These events change none of the parts above.
-        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or OfficesSettled => Parts.None,
-        Reported or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
-
-        // These events are recorded only so that policies can pass them on to other streams.
-        Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue => Parts.None,
     };
 }

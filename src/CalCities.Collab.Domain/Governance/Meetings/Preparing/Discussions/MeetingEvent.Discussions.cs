@@ -6,7 +6,7 @@ public closed partial record MeetingEvent
 {
     /// <summary>From now on this is the item's discussion. Null leaves it without one.</summary>
     [Kind("meetings.discussion-set.v1")]
-    public sealed record DiscussionSet(int Item, ThreadId? Thread) : MeetingEvent;
+    public sealed record DiscussionSet(int Item, ThreadId? Thread) : OfPreparing;
 
     /// <summary>What the events just before it did for one press of "Put on the agenda".</summary>
     /// <param name="Added">The items that it added.</param>
@@ -16,9 +16,9 @@ public closed partial record MeetingEvent
     [Kind("meetings.bills-put.v1")]
     public sealed record BillsPut(
         string Press, ImmutableArray<int> Added, ImmutableArray<int> Linked, ImmutableArray<ThreadId> Opened,
-        ImmutableArray<ThreadId> Asked) : MeetingEvent;
+        ImmutableArray<ThreadId> Asked) : OfPreparing;
 
     /// <summary>That press is undone, and the meeting no longer asks for stances in these discussions.</summary>
     [Kind("meetings.bills-taken-back.v1")]
-    public sealed record BillsTakenBack(string Press, ImmutableArray<ThreadId> NoLongerAsked) : MeetingEvent;
+    public sealed record BillsTakenBack(string Press, ImmutableArray<ThreadId> NoLongerAsked) : OfPreparing;
 }

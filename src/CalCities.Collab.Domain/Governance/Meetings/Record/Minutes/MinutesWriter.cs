@@ -22,10 +22,16 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
 
     public IEnumerable<RecordLine> Lines() => recorded.Event switch
     {
-        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or StageOpened or WindowRanOn or ReminderSet => [],
+        OfPreparing e => PreparingLines(e),
+        OfFloor e => FloorLines(e),
+        OfRecord e => RecordLines(e),
+    };
+
+    private RecordLine[] PreparingLines(OfPreparing meetingEvent) => meetingEvent switch
+    {
+        ItemAdded or ItemChanged or ItemMoved or ItemRemoved => [],
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => [],
-        Resolved or AdviceChanged or ResolutionDecided or PolicyDecided or ItemReturned or ItemDeferred => [],
-        AskedToSpeak or TakenOffList or SpeakerSkipped or TimeExtended or SpeechEnded or AudioReported => [],
+        ItemReturned or ItemDeferred => [],
 
         Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),
         Rearranged e => Line($"Time, place or title changed by {e.By.DisplayName}"),
@@ -36,6 +42,18 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         ItemTabled e => Line($"“{e.Item.Text.Title}” tabled to “{e.ToTitle}” by {e.By.DisplayName}"),
         ItemTakenOver e => Line($"“{e.Item.Text.Title}” came from an earlier meeting, which {(e.IsPostponed ? "postponed" : "tabled")} it"),
 
+        Excused e => Line($"{e.Name} was excused by {e.By.DisplayName}"),
+        ExcuseUndone e => Line($"The excuse for {e.Name} was withdrawn by {e.By.DisplayName}"),
+        RegretsSent or RegretsTakenBack or InvitationAccepted or AcceptanceTakenBack or AnswersRequested or ReminderSent => [],
+        StancesRequested or DiscussionSet or BillsPut or BillsTakenBack => [],
+    };
+
+    private IEnumerable<RecordLine> FloorLines(OfFloor meetingEvent) => meetingEvent switch
+    {
+        StageOpened or WindowRanOn or ReminderSet => [],
+        Resolved or AdviceChanged or ResolutionDecided or PolicyDecided => [],
+        AskedToSpeak or TakenOffList or SpeakerSkipped or TimeExtended or SpeechEnded or AudioReported => [],
+
         RollOpened e when Session.Roll.IsByCity =>
             Line($"Roll opened by {e.By.DisplayName}: {Session.Roll.Filled} member cities, {e.Vacancies} of them without a delegate"),
         RollOpened e => Line($"Roll opened by {e.By.DisplayName}: {e.Seats.Length} seats filled, {e.Vacancies} vacant"),
@@ -45,10 +63,6 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         SteppedOut e => Line($"{Name(e.Seat)} stepped out{Entry(e.Seat)}"),
         Returned e => Line($"{Name(e.Seat)} returned{Entry(e.Seat)}"),
         Left e => Line($"{Name(e.Seat)} {(e.WasMistaken ? "had been checked in by mistake" : "left")}{Entry(e.Seat)}"),
-        Excused e => Line($"{e.Name} was excused by {e.By.DisplayName}"),
-        ExcuseUndone e => Line($"The excuse for {e.Name} was withdrawn by {e.By.DisplayName}"),
-        RegretsSent or RegretsTakenBack or InvitationAccepted or AcceptanceTakenBack or AnswersRequested or ReminderSent => [],
-        StancesRequested or DiscussionSet or BillsPut or BillsTakenBack => [],
         Recused e => Line(Recusal(e)),
         RecusalTakenBack e => Line(NoRecusal(e)),
 
@@ -122,8 +136,24 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         VoidProposed e => Line($"{e.By.DisplayName} asked to void vote {e.Vote}: {e.Reason}", e.Vote),
         VoteVoided { AgreedBy: { } second } e => Line($"Vote {e.Vote} voided as asked: {second.DisplayName} agreed", e.Vote),
         VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
-        BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
         BusinessReopened e => Line(CorrectionText.Of(view, e), e.Vote),
+
+        BallotRepeated or OfficesSettled => [],
+
+        ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
+        ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),
+        ItemRecalled e => Line($"“{e.Item.Text.Title}” is before the body again, and does not go to {e.From.Name}", e.Vote),
+
+        MinutesAdopted { AsCorrected: true } e when Plan.Subject(e.Item) is { AmendsMinutes: true } =>
+            Line($"The approved minutes of “{Title(e.Item)}” are amended", e.Vote),
+        MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved{If(e.AsCorrected, " as corrected")}", e.Vote),
+        AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
+        Reported e => Line($"{e.Subject}. {e.Words}"),
+    };
+
+    private RecordLine[] RecordLines(OfRecord meetingEvent) => meetingEvent switch
+    {
+        BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
 
         CorrectionProposed { Proposal.Dispute.Reopens: not null } e => Line($"The correction brought a disputed entry back. {e.What}"),
         CorrectionProposed { Proposal.Dispute: not null } e => Line($"{e.What} The member says: {e.Proposal.Reason}"),
@@ -136,21 +166,12 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         RecordCorrected e => Line($"{e.By.DisplayName}: {e.What}"),
         VoteCorrected e => Line($"Vote {e.Vote} as corrected. {string.Join(" ", Session.Wording().Why(e.Why).Take(2))}", e.Vote),
         SourceChanged { AreMinutesFinal: false } e => Line($"“{e.Title}” was changed or withdrawn after the vote on it"),
-        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue or BallotRepeated or OfficesSettled => [],
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored or StatementsDue => [],
 
-        ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
-        ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),
-        ItemRecalled e => Line($"“{e.Item.Text.Title}” is before the body again, and does not go to {e.From.Name}", e.Vote),
-
-        MinutesAdopted { AsCorrected: true } e when Plan.Subject(e.Item) is { AmendsMinutes: true } =>
-            Line($"The approved minutes of “{Title(e.Item)}” are amended", e.Vote),
-        MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved{If(e.AsCorrected, " as corrected")}", e.Vote),
-        AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
         MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0 || e.AsCorrected, " as corrected")} at “{e.Title}”"),
         MinutesAmended e => Line($"Minutes amended at “{e.Title}”"),
         ApprovalRedated e => Line($"The date of a vote on these minutes was corrected to {California.Date(e.Adopted)}"),
         AmendmentUndone => Line("The vote that amended the minutes no longer stands"),
-        Reported e => Line($"{e.Subject}. {e.Words}"),
         ParagraphAdded e => Line($"{e.By.DisplayName} added a paragraph to the minutes"),
         ParagraphEdited e => Line($"{e.By.DisplayName} edited a paragraph of the minutes"),
         ParagraphRemoved e => Line($"{e.By.DisplayName} removed a paragraph from the minutes"),
