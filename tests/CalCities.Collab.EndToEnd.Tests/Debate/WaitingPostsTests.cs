@@ -63,6 +63,32 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_second_press_on_a_condition_undoes_the_first_although_another_came_between()
+    {
+        var thread = await SmallDemo.OpenThread(hub.Address, "Two conditions without a connection");
+        await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(1400, 900));
+        var conditions = writer.Page.Locator(".own-conditions .option");
+        await Press(writer, "If amended");
+        foreach (var (place, condition) in ((string[])["Exempt small cities", "Pay the costs"]).Index())
+        {
+            await writer.Page.Locator(".own-conditions input").FillAsync(condition);
+            await Press(writer, "Add");
+            await Expect(conditions.Nth(place)).ToHaveAttributeAsync("aria-pressed", "true");
+            await conditions.Nth(place).EvaluateAsync("button => button.click()");
+            await Expect(conditions.Nth(place)).ToHaveAttributeAsync("aria-pressed", "false");
+        }
+
+        await SetConnection(writer, "show");
+        await conditions.EvaluateAllAsync("([first, second]) => { for (const button of [first, second, first]) button.click(); }");
+        await SetConnection(writer, "hide");
+
+        await writer.Page.WaitForFunctionAsync("() => !Object.keys(sessionStorage).some(name => name.startsWith('unanswered'))");
+        await Expect(writer.Page.Locator(".own-conditions .option[aria-pressed=true]")).ToContainTextAsync("Pay the costs");
+        await Expect(conditions.First).ToHaveAttributeAsync("aria-pressed", "false");
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_waiting_post_keeps_its_own_file_and_one_that_is_refused_holds_those_after_it()
     {
         await using var debate = await FastDebate.Start(hub.Address, posts: 1);
