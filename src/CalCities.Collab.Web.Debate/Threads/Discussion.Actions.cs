@@ -30,6 +30,7 @@ public sealed partial class Discussion : IDiscussionActions
         if (outcome is Outcome.Recorded && edited is null)
             Meeting?.Posted?.Invoke(draft.Post);
 
+        // Her new post is scrolled into view with the latest posts. A meeting's page shows no earlier ones than it already has.
         var latestPostsToShow = Meeting is null ? Latest : 1;
         model?.NoteDraft(draft, edited, outcome, latestPostsToShow);
         Render();

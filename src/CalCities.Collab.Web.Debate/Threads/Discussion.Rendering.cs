@@ -146,6 +146,6 @@ public sealed partial class Discussion
     }
 
     /// <summary>The page renders at once when any of these changes, even in a crowd, since the change may hide a post.</summary>
-    /// <param name="LastNonPostVersion">The version of the last event that was neither a post nor an agreement.</param>
+    /// <param name="LastNonPostVersion">The version of the last event that was neither a post, an agreement nor a stance.</param>
     private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastNonPostVersion);
 }

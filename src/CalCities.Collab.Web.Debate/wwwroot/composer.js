@@ -24,7 +24,7 @@ function offerText(place, text) {
     function add() {
         const composer = composers.get(place);
         composer?.readFields();
-        composer?.fill({ ...composer.draft, text: `${composer.draft.text}\n\n${text}` });
+        composer?.loadAndStoreDraft({ ...composer.draft, text: `${composer.draft.text}\n\n${text}` });
     }
 
     const start = text.trim().replace(/^(.{60}).+/su, '$1 …');

@@ -7,7 +7,7 @@ import { isLate, newId, queueAt } from './press-queue.js';
 /** @typedef {import('./writing-box.js').Draft} Draft */
 
 /**
- * A press of Post, as it waits in the queue.
+ * A press of Post, as it waits in the queue. It is either still in the box, where it has `pressed`, or set aside, where it has `draft`.
  * @typedef {object} QueuedPost
  * @property {string} key The draft's key, from which the hub makes the ids of the post and its command.
  * @property {number} revision The draft's revision at the press. The revision changes whenever the draft does.
@@ -27,6 +27,10 @@ import { isLate, newId, queueAt } from './press-queue.js';
  * @property {boolean} [isUnsure] True if the hub can't tell yet whether the post was recorded.
  * @property {boolean} [isQuestion] True if the refusal is only a warning. The draft keeps it as `asked`, and the next press confirms it.
  */
+
+// A sender tells the queue how many presses were answered.
+const leavesQueue = 1;
+const staysInQueue = 0;
 
 export const newKey = () => newId().slice(0, 20);
 
@@ -87,7 +91,7 @@ export class PostSender {
         const command = { key, revision, text, audience: box.audience(), pressed: box.draft };
         this.dropPostInBox();
 
-        // A reload discards an edit, so its press names no page that she could reopen to send it.
+        // A press's `page` is where to go to send it later. An edit doesn't survive a reload, so it has none.
         if (box.settings.isEdit) this.queue.add({ command, name: 'Your edit', page: '' });
         else this.queue.add({ command, name: 'Your post' });
 
@@ -97,7 +101,7 @@ export class PostSender {
 
         // A queue has no next press while a refused post blocks it.
         const isBehindRefusedPost = !this.queue.next;
-        if (connection.isDown || isBehindRefusedPost) this.setAside();
+        if (connection.isDown || isBehindRefusedPost) this.setAsideIfWaiting();
     }
 
     dropPostInBox() {
@@ -105,12 +109,12 @@ export class PostSender {
     }
 
     /** Moves the waiting post out of the box. Only the box in the dock, below a discussion's posts, can set posts aside. */
-    setAside() {
+    setAsideIfWaiting() {
         const { box, postInBox } = this;
         if (!postInBox || !this.isDraftQueued || !box.isInDock) return;
 
         postInBox.draft = box.draft;
-        this.queue.store(this.queue.waiting);
+        this.queue.save();
         box.startNextPost();
     }
 
@@ -130,7 +134,7 @@ export class PostSender {
 
         const filesAddedSince = box.draft.files.filter(file => !pressed.files.some(sent => sent.hash === file.hash));
         box.draft = { ...box.draft, key: newKey(), files: filesAddedSince, asked: undefined };
-        this.queue.store(this.queue.waiting);
+        this.queue.save();
     }
 
     /** Takes a post that was set aside out of the queue, and back into the box. @param {string | null} key */
@@ -164,7 +168,7 @@ export class PostSender {
     /**
      * Sends the first post of the queue, unless it is too old or its text has changed since the press.
      * @param {import('./press-queue.js').Press} press
-     * @returns {Promise<number>} 1 if the post leaves the queue, and 0 if it stays.
+     * @returns {Promise<number>} leavesQueue or staysInQueue
      */
     async send(press) {
         const { box } = this;
@@ -172,6 +176,8 @@ export class PostSender {
 
         /** @type {QueuedPost} */
         const post = press.command;
+
+        // A post that is set aside has its own draft. Otherwise the box's draft is sent.
         const draft = post.draft ?? box.draft;
         const isCurrent = post.revision === draft.revision && !isLate(press) && !post.isReplaced;
 
@@ -183,13 +189,15 @@ export class PostSender {
         box.readFields();
         if (!answer || answer.isUnsure) {
             this.showUnreachable(isCurrent);
-            return 0;
+            return staysInQueue;
         }
 
         // The post may have been set aside during the call.
         if (post.draft) return this.applyAnswerToPostSetAside(post, post.draft, answer);
-        this.applyAnswerToPostInBox(post, draft, answer);
-        return 1;
+
+        if (answer.refusal) this.showRefusalInBox(answer.refusal, answer);
+        else this.finishPostInBox(post, draft, answer.key);
+        return leavesQueue;
     }
 
     /**
@@ -216,7 +224,7 @@ export class PostSender {
     /** @param {boolean} willResend */
     showUnreachable(willResend) {
         const { box } = this;
-        this.setAside();
+        this.setAsideIfWaiting();
         if (!box.root.isConnected || !this.postInBox) return;
 
         const advice = willResend
@@ -230,34 +238,43 @@ export class PostSender {
      * @param {QueuedPost} post
      * @param {Draft} draft
      * @param {PostAnswer} answer
-     * @returns {number} 1 if the post leaves the queue, and 0 if it stays.
+     * @returns {number} leavesQueue or staysInQueue
      */
     applyAnswerToPostSetAside(post, draft, answer) {
-        if (!answer.refusal) return 1;
+        if (!answer.refusal) return leavesQueue;
 
         post.key = answer.key;
         post.refusal = answer.refusal;
         post.draft = { ...draft, key: answer.key, asked: answer.isQuestion ? answer.refusal : undefined };
 
         // A later post that is still in the box now has to wait too.
-        this.setAside();
-        return 0;
+        this.setAsideIfWaiting();
+        return staysInQueue;
     }
 
-    /** @param {QueuedPost} post @param {Draft} sent @param {PostAnswer} answer */
-    applyAnswerToPostInBox(post, sent, answer) {
+    /** The text stays in the box. @param {string} refusal @param {PostAnswer} answer */
+    showRefusalInBox(refusal, { key, isQuestion }) {
         const { box } = this;
-        const { refusal, key } = answer;
-        if (refusal && answer.isQuestion) box.draft = { ...box.draft, asked: refusal };
+        if (isQuestion) box.draft = { ...box.draft, asked: refusal };
+        this.keepInDraft(key, box.draft.files);
+        box.say(refusal);
+    }
 
+    /** Empties the box, unless she has typed on. @param {QueuedPost} post @param {Draft} sent @param {string} nextKey */
+    finishPostInBox(post, sent, nextKey) {
+        const { box } = this;
         const hasChanged = box.draft.revision !== post.revision;
-        const note = hasChanged ? `Your text is ${box.doneWord} as you submitted it, without your later changes.` : '';
 
         // A file that was attached while the post was on its way stays for the next one.
-        const files = refusal ? box.draft.files : box.draft.files.filter(file => !sent.files.includes(file));
-        const holdsPostedText = !refusal && box.draft.text === post.text;
-        if (holdsPostedText) box.clear(key);
-        if (key !== box.draft.key || files.length) box.change({ key, files });
-        box.say(refusal ?? note);
+        const filesAddedSince = box.draft.files.filter(file => !sent.files.includes(file));
+        if (box.draft.text === post.text) box.clear(nextKey);
+        this.keepInDraft(nextKey, filesAddedSince);
+        box.say(hasChanged ? `Your text is ${box.doneWord} as you submitted it, without your later changes.` : '');
+    }
+
+    /** Gives the box's draft this key and these files. @param {string} key @param {Draft['files']} files */
+    keepInDraft(key, files) {
+        const hasNewKey = key !== this.box.draft.key;
+        if (hasNewKey || files.length) this.box.change({ key, files });
     }
 }

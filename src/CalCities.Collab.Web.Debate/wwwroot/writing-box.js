@@ -4,22 +4,33 @@
 import { call, connection } from './circuit.js';
 import { showCitation, showFiles, showLength, showWaiting } from './composer-parts.js';
 import { DraftSaver, handOver } from './draft-saver.js';
-import { draftKeys, storedDraft } from './drafts.js';
+import { storageKeys, storedDraft } from './drafts.js';
 import { suggestNames } from './mentions.js';
 import { notify, setText } from './notes.js';
 import { takeFiles } from './pasted-files.js';
 import { lettersOf, newKey, PostSender } from './post-sender.js';
 
 /** @typedef {import('./circuit.js').Owner} Owner */
-/** @typedef {{ post: string, revision: number, marked?: string, replyTo?: string, by: string, words?: string }} Citation */
 /** @typedef {{ hash: string, name: string, about: string }} AttachedFile */
+
+/**
+ * The post that a draft quotes or replies to.
+ * @typedef {object} Citation
+ * @property {string} post Its id.
+ * @property {number} revision How often that post had been edited when it was quoted.
+ * @property {string} by Its author's name.
+ * @property {string} [marked] The words that the writer selected in it, if any.
+ * @property {string} [words] The words of it that the box shows.
+ * @property {string} [replyTo] The id of the post that the draft replies to.
+ */
 
 /**
  * @typedef {object} Draft
  * @property {string} key The ids of the post and its command are made from this key.
- * @property {number} revision The time of its last change. A citation's revision counts its post's edits instead.
+ * @property {number} revision The time of the draft's last change, or 0 if it was never changed.
  * @property {string} text
- * @property {string} stance The value of the check box if that is checked, or "None".
+ * @property {string} stance The box has one check box. In a new post it means "Question", and in an edit it is the writer's
+ *   present stance, such as "For". This is that value if it is checked, and "None" otherwise.
  * @property {[string, string][]} known The name and id of each person who was picked for a mention.
  * @property {Citation | null} citation
  * @property {AttachedFile[]} files
@@ -116,16 +127,19 @@ export class WritingBox {
     /** @param {string} selector */
     find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
 
-    /** True if an edit in this discussion is still queued. An edit's queue has this box's key, a slash and the post's id. */
+    /** True if an edit in this discussion is still queued. */
     hasUnsentEdit() {
-        return draftKeys(`${this.sender.queue.key}/`).length > 0;
+        // An edit's queue is stored under the same storage key as this box's queue, followed by a slash and the post's id.
+        const editQueuePrefix = `${this.sender.queue.key}/`;
+        return storageKeys(editQueuePrefix).length > 0;
     }
 
     /** Fills the fields with the starting draft. Text that was typed before this script loaded goes after the draft's text. */
     showFirstDraft() {
         const { textarea, draft } = this;
-        const typedMeanwhile = textarea.value === textarea.defaultValue ? '' : `\n${textarea.value}`;
-        if (draft.text !== textarea.defaultValue) textarea.value = draft.text + typedMeanwhile;
+        const serverText = textarea.defaultValue;
+        const hasTyped = textarea.value !== serverText;
+        if (draft.text !== serverText) textarea.value = hasTyped ? `${draft.text}\n${textarea.value}` : draft.text;
 
         // The caret moves to the end of the text, unless the writer is already typing.
         const hasFocus = document.activeElement === textarea;
@@ -257,8 +271,13 @@ export class WritingBox {
 
     /** Makes a new revision of the draft, and stores it. @param {Partial<Draft>} changes */
     change(changes) {
+        this.draft = { ...this.draft, ...changes };
+        this.storeNewRevision();
+    }
+
+    storeNewRevision() {
         const revision = Math.max(Date.now(), this.draft.revision + 1);
-        this.draft = { ...this.draft, ...changes, known: [...this.mentions], revision };
+        this.draft = { ...this.draft, known: [...this.mentions], revision };
         this.stored.write(this.draft);
 
         const isEarlierTextWaiting = !!this.sender.postInBox && !this.sender.queue.isSending;
@@ -312,7 +331,8 @@ export class WritingBox {
      * @param {Citation | null} citation
      */
     cite(citation) {
-        if (citation) this.sender.setAside();
+        // The citation is for her next post, so a post that still waits in the box makes way.
+        if (citation) this.sender.setAsideIfWaiting();
         const replyTo = this.draft.citation?.replyTo;
         this.change({ citation: citation ? { replyTo, ...citation } : null });
         this.focus();
@@ -361,7 +381,7 @@ export class WritingBox {
     }
 
     /** Puts another draft into the fields, without storing it. @param {Omit<Draft, 'revision'>} draft */
-    show(draft) {
+    loadDraft(draft) {
         this.draft = { ...draft, revision: this.draft.revision };
         this.mentions.clear();
         for (const [name, id] of draft.known) this.mentions.set(name, id);
@@ -370,14 +390,14 @@ export class WritingBox {
     }
 
     /** Puts another draft into the fields, and stores it. @param {Omit<Draft, 'revision'>} draft */
-    fill(draft) {
-        this.show(draft);
-        this.change({});
+    loadAndStoreDraft(draft) {
+        this.loadDraft(draft);
+        this.storeNewRevision();
     }
 
     /** Empties the box after its post was set aside. */
     startNextPost() {
-        this.fill({ ...blankDraft, key: newKey() });
+        this.loadAndStoreDraft({ ...blankDraft, key: newKey() });
         this.setOpen(document.activeElement === this.textarea);
         this.announce('Your post waits above the writing box.');
     }
@@ -385,14 +405,14 @@ export class WritingBox {
     /** Puts a post that waited back into the box, below any text that is there. @param {Draft} draft */
     appendDraft(draft) {
         this.readFields();
-        this.sender.setAside();
+        this.sender.setAsideIfWaiting();
 
         const current = this.draft;
         const text = current.text.trim() ? `${current.text}\n\n${draft.text}` : draft.text;
         const newFiles = (draft.files ?? []).filter(file => !current.files.some(other => other.hash === file.hash));
         const files = [...current.files, ...newFiles];
         const known = [...current.known, ...draft.known];
-        this.fill({ ...draft, text, files, known, citation: draft.citation ?? current.citation });
+        this.loadAndStoreDraft({ ...draft, text, files, known, citation: draft.citation ?? current.citation });
         this.say('');
     }
 
@@ -400,7 +420,7 @@ export class WritingBox {
     clear(nextKey, { isElsewhere = false } = {}) {
         const detail = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
         this.forget();
-        this.show({ ...blankDraft, key: nextKey });
+        this.loadDraft({ ...blankDraft, key: nextKey });
         this.draw();
         this.say('');
         this.setOpen(false);

@@ -151,6 +151,7 @@ internal sealed class AccountMerger(
     /// <summary>What a member follows is private, so the list is read as the source account and is shown to nobody.</summary>
     private async Task<Refusal?> MoveFollows(MergePlan plan, MergeRequest request, Profile targetProfile)
     {
+        // The suspended source account has no profile, so its follows are read with the target's.
         var owner = new Viewer(plan.Source.Member, targetProfile);
         var following = await topics.Read(FollowingId.Of(owner.Member), owner);
         if (following.View?.Followed is not { } followed)

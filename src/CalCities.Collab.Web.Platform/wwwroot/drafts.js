@@ -111,7 +111,7 @@ export function storedDraft(key) {
 }
 
 /** @param {string} prefix @returns The keys that begin with it, in this tab or among the member's copies. */
-export function draftKeys(prefix) {
+export function storageKeys(prefix) {
     const copied = deviceKeys().filter(key => key.startsWith(copyPrefix)).map(key => key.slice(copyPrefix.length));
     return [...new Set([...tabKeys(), ...copied])].filter(key => key.startsWith(prefix));
 }

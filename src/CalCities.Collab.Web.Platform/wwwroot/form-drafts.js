@@ -6,7 +6,7 @@
 //   data-sent       on a live form: changes when the hub has accepted it
 //   data-saved      on a field that is saved as one types: the text that the hub has
 //   data-discards   on a static form's link that cancels it
-import { draftKeys, storedDraft, tabDraft } from './drafts.js';
+import { storageKeys, storedDraft, tabDraft } from './drafts.js';
 
 /** @typedef {HTMLInputElement & { form: HTMLFormElement }} Field Or a text area, or a drop-down list. */
 /** @typedef {{ text: string, before: string, formId?: string }} Draft Before is what was saved when the text was begun. */
@@ -188,7 +188,7 @@ function reopenForms() {
     for (const opener of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-live] [data-reopens]'))) {
         if (openers.has(opener)) continue;
         openers.add(opener);
-        if (!draftKeys(`field ${location.pathname} `).some(key => key.includes(` ${opener.dataset.reopens}-`))) continue;
+        if (!storageKeys(`field ${location.pathname} `).some(key => key.includes(` ${opener.dataset.reopens}-`))) continue;
         if (opener instanceof HTMLOptionElement) {
             opener.selected = true;
             opener.parentElement?.dispatchEvent(new Event('change', { bubbles: true }));
@@ -228,7 +228,7 @@ document.addEventListener('formdata', ({ target, formData }) => {
 });
 const accepted = document.cookie.match(/\baccepted-form=(\w+)/)?.[1];
 if (accepted) {
-    for (const draft of draftKeys('field ').map(storedDraft)) if (draft.read()?.formId === accepted) draft.remove();
+    for (const draft of storageKeys('field ').map(storedDraft)) if (draft.read()?.formId === accepted) draft.remove();
     // biome-ignore lint/suspicious/noDocumentCookie: the oldest supported browsers have no cookieStore
     document.cookie = 'accepted-form=; path=/; max-age=0';
 }

@@ -11,7 +11,7 @@ import { isLate, queueAt, rollQueueAt } from './press-queue.js';
  * @property {string} kind
  * @property {object} command The command's fields.
  * @property {string} [subject] The part of the page that the press is about.
- * @property {number} [seen] The version that the page showed.
+ * @property {number} [seen] The value of data-seen (presses.js).
  * @property {string[]} [earlier] The ids of the presses that this one supersedes.
  * @property {string} [undoes] The id of the press that this one undoes.
  */

@@ -118,6 +118,11 @@ export class PressQueue {
         };
     }
 
+    /** Stores the presses again, after one of them was changed in place. */
+    save() {
+        this.store(this.waiting);
+    }
+
     /** Replaces the waiting presses, both here and in the browser's storage. @param {Press[]} presses */
     store(presses) {
         this.waiting = presses;
@@ -160,7 +165,7 @@ export class PressQueue {
         const answered = batch.slice(0, answeredCount);
         this.waiting = this.waiting.filter(press => !answered.includes(press));
         this.isStalled = this.next === next;
-        this.store(this.waiting);
+        this.save();
 
         const hasSameSender = this.send === send;
         if (this.isStalled && hasSameSender) this.retryTimer = setTimeout(() => this.deliver(), this.retryAfter);

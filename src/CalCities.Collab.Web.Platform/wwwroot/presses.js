@@ -4,7 +4,8 @@
 //   data-name            on a button: what messages call its press, such as "Your vote of Yes"
 //   data-stream          on a button or an ancestor: the stream that the command goes to
 //   data-press-subject   on a button or an ancestor: what the press is about, such as "post-p1"
-//   data-seen            on an ancestor: the version shown, so that a late press can't override a newer choice (PressKnowledge)
+//   data-seen            around it: how much the page has shown, so that a late press can't override a newer choice. That is the
+//                        stream's version, but for a ballot only the number of that seat's ballots (PressKnowledge says why).
 //   data-last-only       on an ancestor: a new press replaces all waiting presses
 //   data-several         on an ancestor: more than one of its buttons can be chosen at a time
 // The "first look" is the prerendered HTML, which is shown until the circuit has drawn the page.

@@ -1,5 +1,5 @@
 // What hasn't reached the hub yet is named before the member signs out, which removes it. Every page loads this.
-import { deviceCopy, draftKeys, removeAllDrafts, tabDraft, tabKeys, unansweredPrefix } from './drafts.js';
+import { deviceCopy, storageKeys, removeAllDrafts, tabDraft, tabKeys, unansweredPrefix } from './drafts.js';
 
 const member = document.documentElement.dataset.member;
 
@@ -21,7 +21,7 @@ function unsentAt(key) {
 
 /** What signing out would remove from this device before the hub has acted on it, each thing once. */
 function findUnsent() {
-    const found = ['draft ', 'letter ', 'field ', unansweredPrefix].flatMap(draftKeys).flatMap(unsentAt);
+    const found = ['draft ', 'letter ', 'field ', unansweredPrefix].flatMap(storageKeys).flatMap(unsentAt);
     if (document.querySelector('[data-never-stored] :checked:enabled')) found.push({ name: 'You marked a ballot and haven’t cast it.' });
     return [...new Map(found.map(one => [`${one.name} ${one.page}`, one])).values()];
 }

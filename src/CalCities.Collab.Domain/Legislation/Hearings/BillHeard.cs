@@ -12,7 +12,7 @@ public sealed record BillHeard(
     DateOnly? MovedTo, ImmutableArray<HearingEntry> Entries, OfficialRecord? Record)
 {
     /// <summary>It is off because the whole hearing is, and on again with it.</summary>
-    public bool IsOffWithHearing { get; init; }
+    public bool WasCancelledWithHearing { get; init; }
 
     /// <summary>Null while there is no result.</summary>
     public HearingOutcome? Outcome { get; init; }

@@ -7,7 +7,7 @@ internal static class HearingFold
 {
     public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
     {
-        HearingEvent.Announced e => view with { Committee = HearingView.OrIfEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
+        HearingEvent.Announced e => view with { Committee = HearingView.FirstNonEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
 
         // Arranged holds the arrangements that staff entered. Rearranged only announces that the hour or the room has changed.
         HearingEvent.Arranged e => view with { ByStaff = e.Words },
@@ -39,14 +39,19 @@ internal static class HearingFold
     private static BillHeard BillAfterListing(HearingView view, ListSource source, ListedBill listed)
     {
         var before = FindOrCreate(view, listed.Bill, listed.Number);
-        var statusFromAllSources = listed.Now;
-        var after = before.ListedBy(source, listed).WithRecordedCancellation(statusFromAllSources);
+        var after = before.ListedBy(source, listed);
+
+        // A bill's status comes from three sources: the Legislature's schedule, the bill's history and staff. The event also stores
+        // the status that resulted. If that is "canceled" although no source says so, it is kept as staff's status.
+        var resultingStatus = listed.Now;
+        after = after.WithRecordedCancellation(resultingStatus);
+
         var isStaffStatusUnchanged = after.ByStaff == before.ByStaff;
         if (isStaffStatusUnchanged)
             return after;
 
-        // A bill that is canceled while the whole hearing is canceled is scheduled again when the hearing is.
-        return after with { IsOffWithHearing = view.IsCancelled && after.ByStaff == HearingStatus.Cancelled };
+        // This is remembered so that restoring a canceled hearing also restores the bills that were canceled with it.
+        return after with { WasCancelledWithHearing = view.IsCancelled && after.ByStaff == HearingStatus.Cancelled };
     }
 
     private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
@@ -104,7 +109,7 @@ internal static class HearingFold
     /// <summary>Stores the Legislature's own record of what happened to a bill in this hearing.</summary>
     private static HearingView RecordTaken(HearingView view, HearingEvent.RecordTaken e, Recorded<HearingEvent> recorded)
     {
-        var withCommittee = view with { Committee = HearingView.OrIfEmpty(view.Committee, e.Record.Committee) };
+        var withCommittee = view with { Committee = HearingView.FirstNonEmpty(view.Committee, e.Record.Committee) };
         var bill = FindOrCreate(view, e.Bill, e.Number) with { Record = e.Record };
         return WithNewOutcome(withCommittee, bill, recorded);
     }
@@ -114,7 +119,8 @@ internal static class HearingFold
     {
         var outcome = Outcomes.Of(bill.Entries, bill.Record);
 
-        // Told is what the bill's followers last heard. RollCalled is only in old logs and sent no notices, so it leaves Told alone.
+        // Told is the outcome that the bill's followers were last notified of, so it is worked out before the new outcome is set.
+        // RollCalled is only in old logs and sent no notices, so it leaves Told alone.
         var told = recorded.Event is HearingEvent.RollCalled ? bill.Told : ToldOutcome.After(bill, recorded.Version);
         return WithBill(view, bill with { Outcome = outcome, Told = told });
     }

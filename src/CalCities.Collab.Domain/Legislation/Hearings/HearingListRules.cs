@@ -39,7 +39,7 @@ internal static class HearingListRules
 
     /// <summary>Only the bills that were canceled with the hearing come back with it.</summary>
     public static Decision<HearingEvent> RestoreAll(HearingView state, Byline by) =>
-        SetAll(state, state.Bills.Where(bill => bill.IsOffWithHearing), HearingStatus.Set, by);
+        SetAll(state, state.Bills.Where(bill => bill.WasCancelledWithHearing), HearingStatus.Set, by);
 
     private static Decision<HearingEvent> SetAll(HearingView state, IEnumerable<BillHeard> bills, HearingStatus status, Byline by) =>
         List(state, ListSource.Staff, [.. bills.Select(bill => new SeenBill(bill.Bill, null, status, null))], by);

@@ -39,9 +39,9 @@ public sealed record HearingView(
                 return [new Sitting(ByStaff.Time, ByStaff.Room, ByStaff.Note)];
 
             var first = Sittings[0];
-            var time = OrIfEmpty(ByStaff.Time, first.Time);
-            var room = OrIfEmpty(ByStaff.Room, first.Room);
-            var note = OrIfEmpty(ByStaff.Note, first.Note);
+            var time = FirstNonEmpty(ByStaff.Time, first.Time);
+            var room = FirstNonEmpty(ByStaff.Room, first.Room);
+            var note = FirstNonEmpty(ByStaff.Note, first.Note);
             return Sittings.SetItem(0, new Sitting(time, room, note));
         }
     }
@@ -112,7 +112,7 @@ public sealed record HearingView(
 
     public static HearingView Fold(HearingView view, Recorded<HearingEvent> recorded) => HearingFold.After(view, recorded);
 
-    internal static string OrIfEmpty(string words, string otherwise) => words.Length > 0 ? words : otherwise;
+    internal static string FirstNonEmpty(string words, string otherwise) => words.Length > 0 ? words : otherwise;
 }
 
 public sealed record HearingReporter(MemberId Member, Byline By);

@@ -6,6 +6,7 @@ namespace CalCities.Collab.Conversations;
 /// <summary>
 /// Counts a council member into a conversation before what they say is delivered, so that a majority of their council can't discuss
 /// a subject outside a public meeting (Gov. Code 54952.2). People without a council, or with one of unknown size, are let through.
+/// A "conversation" is the members of one local body who have spoken on one subject, in any discussion.
 /// An "act" is the member's command, such as a post, that is being checked.
 /// </summary>
 internal sealed class SerialMeetingGuard : IConversationGuard
@@ -43,26 +44,28 @@ internal sealed class SerialMeetingGuard : IConversationGuard
         if (outcome is Outcome.Refused refused && isSizeAssumed)
             outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, seatCount));
         if (outcome is not Outcome.Recorded)
-            return new ConversationEntry(Stopped: outcome, Fact: null, ToSettle: null);
+            return ConversationEntry.Blocked(outcome);
 
-        // A member's first act counts only provisionally, until Settle says whether it was recorded. A recorded act sets Stays.
+        // A member's place in the conversation is provisional until her first act is recorded. Settle then confirms the place
+        // (the command Stay) or withdraws it (Leave).
         var knownAfterEntering = await dispatcher.Ask(conversation.Stream);
         var participants = (ConversationFact?)knownAfterEntering.Fact;
-        var ownPart = participants?.Parts.GetValueOrDefault(person.Member.Value);
-        var isProvisional = ownPart is { Stays: false };
+        var ownPlace = participants?.Parts.GetValueOrDefault(person.Member.Value);
+        var isProvisional = ownPlace is { Stays: false };
         StreamId? toSettle = isProvisional ? conversation.Stream : null;
         if (MayAnswerColleagues(mode, participants, person))
-            return new ConversationEntry(Stopped: null, Fact: null, toSettle);
+            return ConversationEntry.Allowed(toSettle);
 
         // The decider is told which colleagues take part, so that it can refuse a direct answer to one of them.
         var formerColleagues = await FindFormerMembers(dispatcher, participants, person);
         ImmutableArray<MemberId> colleagues = [.. OtherParticipants(participants, person).Except(formerColleagues)];
         if (colleagues.IsEmpty)
-            return new ConversationEntry(Stopped: null, Fact: null, toSettle);
+            return ConversationEntry.Allowed(toSettle);
 
+        // This fact is made here, and not read from a stream, so it has no version.
         var fact = new CouncilColleagues(colleagues, Warns: mode == GuardMode.Warn);
         var knownColleagues = new KnownFact(conversation.Stream, Version: 0, fact);
-        return new ConversationEntry(Stopped: null, Fact: knownColleagues, toSettle);
+        return ConversationEntry.Allowed(toSettle, knownColleagues);
     }
 
     public async Task Settle(IGuardDispatcher dispatcher, Actor.Person person, StreamId conversation, CommandId act, Outcome outcome)

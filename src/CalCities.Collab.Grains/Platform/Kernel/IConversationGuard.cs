@@ -14,6 +14,10 @@ internal interface IConversationGuard
 internal sealed record ConversationEntry(Outcome? Stopped, KnownFact? Fact, StreamId? ToSettle)
 {
     public static ConversationEntry Free { get; } = new(null, null, null);
+
+    public static ConversationEntry Blocked(Outcome outcome) => new(outcome, null, null);
+
+    public static ConversationEntry Allowed(StreamId? toSettle, KnownFact? colleagues = null) => new(null, colleagues, toSettle);
 }
 
 /// <summary>What a guard may use of the dispatcher.</summary>

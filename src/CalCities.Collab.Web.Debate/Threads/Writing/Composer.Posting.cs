@@ -4,6 +4,8 @@ using Microsoft.JSInterop;
 namespace CalCities.Collab.Threads.Writing;
 
 // Posts a draft that the browser has queued (post-sender.js). The same press can come several times, and is posted once.
+// A draft's key makes the id of its post, so a key is used up once it is posted. The field "key" holds the current draft's key, and
+// every answer tells the browser which key its draft has from now on.
 public sealed partial class Composer
 {
     private const string AlreadyPosted = "Your earlier text was already posted. If this is something new, send it again.";
@@ -23,7 +25,10 @@ public sealed partial class Composer
     {
         if (isSending)
             return null;
-        return await FinishIfPosted(draftKey) ?? "";
+
+        // If this box's own draft turns out to be posted, the box is reset too.
+        var postedText = await FinishIfPosted(draftKey);
+        return postedText ?? "";
     }
 
     /// <summary>Posts the draft, unless its group or readers have changed since the writer pressed Post.</summary>
@@ -37,8 +42,7 @@ public sealed partial class Composer
         if (draft is null)
             return Refuse("That didn't go through. Your text is kept: send it again.");
 
-        // TakeDraft has set the key field to this draft's key.
-        var postedText = await FinishIfPosted(key);
+        var postedText = await FinishIfPosted(written.Key);
         if (postedText is not null)
             return AnswerRepeat(isSameText: PlainText.Lines(postedText) == PlainText.Lines(draft.Text));
 
@@ -107,15 +111,18 @@ public sealed partial class Composer
 
     private PostAnswer Refuse(string sentence) => new(sentence, key);
 
-    /// <summary>True for an edit that changes nothing. Such an edit isn't sent, because it would set the post's agreements aside.</summary>
+    /// <summary>True for an edit that changes nothing. Such an edit isn't sent, because it would reset the post's agreements.</summary>
     private bool IsUnchanged(Draft draft)
     {
-        // If the last edit left the post's stance unconfirmed, the same text may be saved again to confirm it.
+        // An edit through the API may name no stance. The post then shows its stance as belonging to the earlier text,
+        // and its writer can save the same text again to confirm that stance.
         if (Editing is not { Text: { } text } || Editing.IsStanceOfEarlierText)
             return false;
 
         var isSameText = text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length;
-        var hasNewStance = OfferedMark != Stance.None && draft.Stance == OfferedMark;
+
+        // The editor's check box offers to put her present stance on the post.
+        var hasNewStance = CheckBoxStance != Stance.None && draft.Stance == CheckBoxStance;
         return isSameText && !hasNewStance;
     }
 

@@ -54,7 +54,7 @@ public sealed partial class Composer : ScriptComponent
     [Parameter] public PostView? Editing { get; set; }
 
     /// <summary>The mark that the checkbox offers: Question for a new post, or the writer's new stance for an edit.</summary>
-    [Parameter] public Stance OfferedMark { get; set; } = Stance.Question;
+    [Parameter] public Stance CheckBoxStance { get; set; } = Stance.Question;
 
     /// <summary>True in a closed discussion. The box then shows only while it holds a text.</summary>
     [Parameter] public bool IsClosed { get; set; }
@@ -104,9 +104,9 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>The box shows nothing of the thread, so it isn't rendered again for others' posts.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
-        var before = (OfferedMark, Editing, Group, Readers, IsClosed);
+        var before = (CheckBoxStance, Editing, Group, Readers, IsClosed);
         parameters.SetParameterProperties(this);
-        var isUnchanged = before == (OfferedMark, Editing, Group, Readers, IsClosed);
+        var isUnchanged = before == (CheckBoxStance, Editing, Group, Readers, IsClosed);
         return isUnchanged ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
     }
 

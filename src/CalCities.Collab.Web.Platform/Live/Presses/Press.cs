@@ -12,10 +12,10 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
     /// <summary>The part of the page that the press is about, such as "post-p1". Its refusal is shown there.</summary>
     public string? Subject { get; init; }
 
-    /// <inheritdoc cref="PressKnowledge.Seen"/>
+    /// <summary>How much of the stream the page had shown at the press (<see cref="PressKnowledge.Seen"/>).</summary>
     public long Seen { get; init; }
 
-    /// <inheritdoc cref="PressKnowledge.Earlier"/>
+    /// <summary>The ids of this page's earlier presses on the same choice, which this press replaces.</summary>
     public string[]? Earlier { get; init; }
 
     /// <summary>The id of the press that this one undoes. If the earlier press was refused, the undo is not sent.</summary>
