@@ -30,7 +30,8 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>The scripts that the discussion's buttons need before the page is live.</summary>
     private const string Scripts =
-        "threads.js composer.js writing-box.js post-sender.js draft-saver.js composer-parts.js pasted-files.js formatting.js mentions.js";
+        "threads.js composer.js writing-box.js box-view.js box-events.js post-draft.js waiting-posts.js post-sender.js draft-saver.js "
+        + "composer-parts.js pasted-files.js formatting.js mentions.js";
 
     private Watch<ThreadView>? thread;
 

@@ -3,7 +3,7 @@ import { create, setText } from './notes.js';
 
 const maxPreview = 120;
 
-/** @param {HTMLElement} part @param {import('./writing-box.js').Citation | null} citation */
+/** @param {HTMLElement} part @param {import('./post-draft.js').Citation | null} citation */
 export function showCitation(part, citation) {
     const find = (/** @type {string} */ selector) => /** @type {Element} */ (part.querySelector(selector));
     const isRemoved = document.getElementById(`post-${citation?.post}`)?.querySelector('.removed');
@@ -57,14 +57,14 @@ function showList(list, rows, partsOf) {
     for (const row of rows) list.appendChild(create('li', {})).append(...partsOf(row));
 }
 
-/** @param {HTMLElement} list @param {import('./writing-box.js').AttachedFile[]} files */
+/** @param {HTMLElement} list @param {import('./post-draft.js').AttachedFile[]} files */
 export const showFiles = (list, files) => showList(list, files, ({ hash, name, about }) => {
     const remove = createButton('Remove', 'detach', hash);
     remove.append(create('span', { className: 'vh', textContent: ` ${name}` }));
     return [create('b', { textContent: name }), create('span', { className: 'muted', textContent: about }), remove];
 });
 
-/** @param {HTMLElement} list @param {{ draft: import('./writing-box.js').Draft, refusal?: string }[]} posts */
+/** @param {HTMLElement} list @param {{ draft: import('./post-draft.js').Draft, refusal?: string }[]} posts */
 export function showWaiting(list, posts) {
     const rows = posts.map(({ draft: { key, text, files = [] }, refusal }) => (
         { key, refusal, words: [...text.trim()].slice(0, maxPreview).join(''), files: files.length }));

@@ -1,66 +1,81 @@
-// Connects each writing box (writing-box.js) to its buttons and to its component on the server.
+// Connects each writing box (writing-box.js) to its buttons, and to its Composer on the server.
 import { pageIsShown } from './circuit.js';
 import { format } from './formatting.js';
 import { notify } from './notes.js';
 import { WritingBox } from './writing-box.js';
 
-/** The latest box for each place. @type {Map<string, WritingBox>} */
-const composers = new Map();
+/** The latest box for each place, such as a discussion or the edit of one post. @type {Map<string, WritingBox>} */
+const boxes = new Map();
 
-/** @param {Element} element In a writing box. */
-export function composerIn(element) {
-    const root = /** @type {HTMLElement} */ (element.closest('.composer')), { place } = JSON.parse(root.dataset.settings ?? '');
-    const before = composers.get(place);
-    if (before?.root === root) return before;
-    before?.stop();
-    const composer = new WritingBox(root, before?.root.closest('#first-look') ? before.draft : undefined);
-    composers.set(place, composer);
-    if (composer.displacedText) offerText(place, composer.displacedText);
-    return composer;
+/** Returns the box around an element, and starts it if it is new. @param {Element} element */
+export function boxAround(element) {
+    const root = /** @type {HTMLElement} */ (element.closest('.composer'));
+    const { place } = JSON.parse(root.dataset.settings ?? '');
+    const earlier = boxes.get(place);
+    if (earlier?.view.root === root) return earlier;
+
+    // The live page's box takes over the draft from the prerendered page's box.
+    earlier?.stop();
+    const wasPrerendered = !!earlier?.view.root.closest('#first-look');
+    const box = new WritingBox(root, wasPrerendered ? earlier?.draft : undefined);
+    boxes.set(place, box);
+    if (box.lostText) offerLostText(place, box.lostText);
+    return box;
 }
 
 /** @param {string} place @param {string} text */
-function offerText(place, text) {
-    function add() {
-        const composer = composers.get(place);
-        composer?.readFields();
-        composer?.loadAndStoreDraft({ ...composer.draft, text: `${composer.draft.text}\n\n${text}` });
+function offerLostText(place, text) {
+    function addToDraft() {
+        const box = boxes.get(place);
+        if (!box) return;
+
+        box.syncDraftFromFields();
+        box.replaceDraft({ ...box.draft, text: `${box.draft.text}\n\n${text}` });
     }
 
-    const start = text.trim().replace(/^(.{60}).+/su, '$1 …');
-    notify(`Your newer draft from another tab or device is shown. In this tab you had written: “${start}”`,
-        { 'Add it to the draft': add, 'Discard it'() { } });
+    const beginning = text.trim().replace(/^(.{60}).+/su, '$1 …');
+    const sentence = `Your newer draft from another tab or device is shown. In this tab you had written: “${beginning}”`;
+    notify(sentence, { 'Add it to the draft': addToDraft, 'Discard it': () => { } });
 }
 
-export const start = composerIn;
+/** @param {WritingBox} box */
+const focusFileButton = box => box.view.find('[type="file"]').focus({ preventScroll: true });
+
+/** @param {HTMLElement} button Its value is the file's hash. */
+function detach(button) {
+    const box = boxAround(button);
+    box.replaceFile(button.getAttribute('value') ?? '');
+    box.view.announce('Removed');
+    focusFileButton(box);
+}
+
+// local-buttons.js calls `start` for a box that is shown, and one of `actions` for a button with data-local.
+export const start = boxAround;
 
 /** @type {Record<string, (button: HTMLElement) => void>} */
 export const actions = {
-    post: button => composerIn(button).post(),
-    preview: button => composerIn(button).preview(),
-    takeBack: button => composerIn(button).sender.takeBack(button.getAttribute('value')),
-    postAgain: button => composerIn(button).sender.postAgain(),
-    detach(button) {
-        const composer = composerIn(button);
-        composer.replaceFile(button.getAttribute('value') ?? '');
-        composer.announce('Removed');
-        composer.find('[type="file"]').focus({ preventScroll: true });
-    },
-    uncite: button => composerIn(button).cite(null),
-    format: button => format(composerIn(button).textarea, button.dataset.format ?? ''),
+    post: button => boxAround(button).post(),
+    preview: button => boxAround(button).preview(),
+    takeBack: button => boxAround(button).takeBack(button.getAttribute('value')),
+    postAgain: button => boxAround(button).postAgain(),
+    uncite: button => boxAround(button).cite(null),
+    format: button => format(boxAround(button).view.textarea, button.dataset.format ?? ''),
+    detach,
 };
 
 /**
- * Called by the component once it is live, which may be after the person has left it.
- * @param {Element | null} root
- * @param {import('./circuit.js').Owner} owner
+ * The Composer calls this once it is live, and then calls the functions that it returns.
+ * @param {Element | null} root Null if the person has left the page meanwhile.
+ * @param {import('./circuit.js').Owner} composer
  */
-export async function connect(root, owner) {
+export async function connect(root, composer) {
     await pageIsShown;
-    const composer = root && composerIn(root);
-    composer?.connect(owner);
-    /** @param {import('./writing-box.js').AttachedFile} file */
-    const attach = file => composer?.replaceFile(file.hash, file);
-    const focusFiles = () => composer?.find('[type="file"]').focus({ preventScroll: true });
-    return { attach, focusFiles, forget: () => composer?.forget(), stop: () => composer?.stop() };
+    const box = root && boxAround(root);
+    box?.connect(composer);
+    return {
+        attach: (/** @type {import('./post-draft.js').AttachedFile} */ file) => box?.replaceFile(file.hash, file),
+        focusFiles: () => box && focusFileButton(box),
+        forget: () => box?.discardDraft(),
+        stop: () => box?.stop(),
+    };
 }

@@ -1,7 +1,7 @@
 // Hands a writing box's draft to its Composer on the server, which keeps a copy for the writer's other devices.
 import { debounce, call } from './circuit.js';
 
-/** @typedef {import('./writing-box.js').Draft} Draft */
+/** @typedef {import('./post-draft.js').Draft} Draft */
 
 // A circuit's message holds 32 KiB, so a text is sent in parts. 2,500 characters are at most 15,000 bytes, even if all are escaped.
 const textPartPattern = /[\s\S]{1,2500}/gu;
@@ -42,6 +42,8 @@ export async function handOver(composer, draft, method, ...args) {
     // A circuit keeps the order of calls, so none has to wait for the one before it.
     const partCalls = parts.map((words, index) => call(composer, 'TakePart', revision, index, words));
     const methodCall = call(composer, method, written, ...args);
+
+    // Only the method's result is wanted, but a failed part fails the whole call.
     const [answer] = await Promise.all([methodCall, ...partCalls]);
     return answer;
 }
@@ -61,6 +63,11 @@ export class DraftSaver {
 
     get isSaved() { return this.savedRevision === this.box.draft.revision; }
 
+    /** Treats the present revision as saved, because the draft is being discarded. */
+    skipCurrentRevision() {
+        this.savedRevision = this.box.draft.revision;
+    }
+
     /** Saves when the writer pauses, and every few seconds during steady typing. */
     saveSoon = () => {
         if (performance.now() - this.lastTryAt > saveAtLeastEveryMs) this.save();
@@ -69,15 +76,13 @@ export class DraftSaver {
 
     async save() {
         const { box } = this;
-
-        // The box's owner is its Composer, which is null until the page is live.
-        if (!box.owner || this.isSaving || this.isSaved) return;
+        if (!box.composer || this.isSaving || this.isSaved) return;
 
         this.isSaving = true;
         this.lastTryAt = performance.now();
 
         // The Composer collects the parts of only one text at a time, so no draft is handed over while a post may be on its way.
-        if (!box.sender.hasWaitingPosts) await this.trySave(box.draft);
+        if (box.waiting.isEmpty) await this.trySave(box.draft);
         this.isSaving = false;
 
         if (!this.isSaved) {
@@ -86,12 +91,12 @@ export class DraftSaver {
         }
 
         // The hub has the draft, so the device's copy is deleted. Otherwise the copy would reappear after a post from another device.
-        if (!box.sender.hasWaitingPosts) box.stored.removeCopy();
+        if (box.waiting.isEmpty) box.localCopy.removeCopy();
     }
 
     /** @param {Draft} draft */
     async trySave(draft) {
-        const isStored = await handOver(this.box.owner, draft, 'SaveDraft').catch(() => false);
+        const isStored = await handOver(this.box.composer, draft, 'SaveDraft').catch(() => false);
         if (isStored) this.savedRevision = Math.max(draft.revision, this.savedRevision);
     }
 }

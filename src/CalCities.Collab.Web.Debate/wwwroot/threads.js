@@ -1,5 +1,5 @@
 // What a discussion does without the server: a post's menu, Reply, Quote, the place and a phone's tabs. The rest is in posts.js.
-import { composerIn } from './composer.js';
+import { boxAround } from './composer.js';
 import { notify, setText } from './notes.js';
 
 const maxQuoted = 300, maxPreview = 200;
@@ -134,7 +134,7 @@ function cite(button, isReply) {
     const whole = `${copy.textContent}`.replace(/\s+/g, ' ').trim(), limit = marked ? maxQuoted : maxPreview;
     const words = whole.length > limit ? `${whole.slice(0, limit).replace(/ \S*$/, '')} …` : whole;
     const post = row.id.slice('post-'.length), by = `${row.querySelector('.by b')?.textContent}`;
-    composerIn(box).cite({ post, revision: Number(row.dataset.revision), marked, by, words, ...isReply && { replyTo: post } });
+    boxAround(box).cite({ post, revision: Number(row.dataset.revision), marked, by, words, ...isReply && { replyTo: post } });
 }
 
 /**

@@ -1,70 +1,33 @@
-// The writing box. It holds the draft, and works before the page is live. post-sender.js sends its posts.
-// After a press of Post, the post is queued, and its text stays in the box until the hub answers. If it has to wait, as without a
-// connection, it is "set aside": it is listed above the box, and the box is emptied for the next post.
+// The writing box. It owns the draft, and works before the page is live. Its parts are:
+//   box-view.js        reads and writes its elements
+//   box-events.js      calls it for typing, keys and clicks
+//   draft-saver.js     saves the draft on the hub
+//   waiting-posts.js   keeps the posts that wait for the hub, which are either "in the box" or "set aside" above it
+//   post-sender.js     sends those posts
+import { listenTo } from './box-events.js';
+import { BoxView } from './box-view.js';
 import { call, connection } from './circuit.js';
-import { showCitation, showFiles, showLength, showWaiting } from './composer-parts.js';
 import { DraftSaver, handOver } from './draft-saver.js';
-import { storageKeys, storedDraft } from './drafts.js';
+import { storedDraft } from './drafts.js';
 import { suggestNames } from './mentions.js';
-import { notify, setText } from './notes.js';
-import { takeFiles } from './pasted-files.js';
-import { lettersOf, newKey, PostSender } from './post-sender.js';
+import * as drafts from './post-draft.js';
+import { PostSender } from './post-sender.js';
+import { WaitingPosts } from './waiting-posts.js';
 
-/** @typedef {import('./circuit.js').Owner} Owner */
-/** @typedef {{ hash: string, name: string, about: string }} AttachedFile */
+/** @typedef {import('./post-draft.js').Draft} Draft */
 
-/**
- * The post that a draft quotes or replies to.
- * @typedef {object} Citation
- * @property {string} post Its id.
- * @property {number} revision How often that post had been edited when it was quoted.
- * @property {string} by Its author's name.
- * @property {string} [marked] The words that the writer selected in it, if any.
- * @property {string} [words] The words of it that the box shows.
- * @property {string} [replyTo] The id of the post that the draft replies to.
- */
-
-/**
- * @typedef {object} Draft
- * @property {string} key The ids of the post and its command are made from this key.
- * @property {number} revision The time of the draft's last change, or 0 if it was never changed.
- * @property {string} text
- * @property {string} stance The box has one check box. In a new post it means "Question", and in an edit it is the writer's
- *   present stance, such as "For". This is that value if it is checked, and "None" otherwise.
- * @property {[string, string][]} known The name and id of each person who was picked for a mention.
- * @property {Citation | null} citation
- * @property {AttachedFile[]} files
- * @property {number} [replaces] For an edit, the revision of the post that the edit started from.
- * @property {string} [asked] The hub's warning about this draft. The next press of Post confirms the warning.
- */
-
-const blankDraft = { text: '', stance: 'None', known: [], citation: null, files: [] };
 const signalTypingEveryMs = 2000;
-const repeatedKeyWithinMs = 700;
-const closeNamesAfterMs = 200;
-const clearAnnouncementAfterMs = 3000;
-
-/** @param {number} number */
-const withCommas = number => number.toLocaleString('en-US');
-
-/** The older draft's text, unless the newer one is empty or contains it. @param {Draft} older @param {Draft} newer */
-function overwrittenText(older, newer) {
-    const isLost = newer.text !== '' && !newer.text.includes(older.text.trim());
-    return isLost ? older.text : '';
-}
 
 export class WritingBox {
-    /** Its Composer on the server. Null until the page is live. @type {Owner | null} */
-    owner = null;
+    /** Its component on the server. Null until the page is live. @type {import('./circuit.js').Owner | null} */
+    composer = null;
 
     listening = new AbortController();
+    stopSending = () => { };
     typingSignaledAt = -Infinity;
 
-    /** The id of the animation frame in which the fields will be read, or 0 if none is requested. */
+    /** The id of the animation frame in which the draft will be updated, or 0 if none is requested. */
     pendingFrame = 0;
-
-    /** The text and the time of the last Ctrl+Enter. */
-    lastShortcut = { text: '', at: -Infinity };
 
     /** @param {HTMLElement} root @param {Draft} [prerenderedDraft] The draft of this box in the prerendered page. */
     constructor(root, prerenderedDraft) {
@@ -72,413 +35,269 @@ export class WritingBox {
         const { saved, ...settings } = JSON.parse(root.dataset.settings ?? '');
         /** @type {{ place: string, isEdit: boolean, maxPosted: number, maxSaved: number, maxFiles: number }} */
         this.settings = settings;
-        this.root = root;
-        this.textarea = /** @type {HTMLTextAreaElement} */ (this.find('textarea'));
-        this.buttonLabel = this.find('[data-part="post"]').textContent;
-
-        /** The verb for post-sender.js's messages, as in "Not posted yet". */
-        this.doneWord = settings.isEdit ? 'saved' : 'posted';
-
-        /** This browser's copy of the draft. */
-        this.stored = storedDraft(`draft ${settings.place}`);
+        this.view = new BoxView(root);
+        this.localCopy = storedDraft(`draft ${settings.place}`);
+        this.waiting = new WaitingPosts(settings.place);
         this.sender = new PostSender(this);
         this.saver = new DraftSaver(this, saved.revision);
+        if (!settings.isEdit) this.waiting.pairWith(root.closest('[data-stream]')?.getAttribute('data-stream') ?? '');
 
-        // The box starts with the newer of the hub's draft and this browser's.
-        const serverDraft = { ...saved, text: this.textarea.defaultValue };
-        const localDraft = prerenderedDraft ?? this.stored.read();
-        const isLocalNewer = !!localDraft && localDraft.revision >= serverDraft.revision;
+        const serverDraft = { ...saved, text: this.view.serverText };
+        const { draft, lostText } = drafts.chooseStartingDraft(serverDraft, prerenderedDraft ?? this.localCopy.read());
+        this.draft = draft;
 
-        /** @type {Draft} */
-        this.draft = isLocalNewer ? { ...serverDraft, ...localDraft } : serverDraft;
+        /** This tab's text, if a newer draft from elsewhere has overwritten it. composer.js offers it back. */
+        this.lostText = lostText;
 
-        /** This tab's text, if a newer draft from another tab or device has overwritten it. composer.js offers it back. */
-        this.displacedText = localDraft && !isLocalNewer ? overwrittenText(localDraft, serverDraft) : '';
+        /** The ids of the people who were picked for a mention, by name. @type {Map<string, string>} */
+        this.pickedPeople = new Map([...saved.known, ...draft.known]);
 
-        this.mentions = new Map([...saved.known, ...this.draft.known]);
-        this.showFirstDraft();
-
-        /** The list of names that is suggested after an @. */
-        this.names = suggestNames({
-            box: this.textarea,
-            list: this.find('[role="listbox"]'),
-            liveRegion: this.find('[data-part="heard"]'),
-            known: this.mentions,
-            owner: () => this.owner,
-            onPicked: () => this.readFields(),
-            warn: (/** @type {string} */ sentence) => this.say(sentence),
-        });
-        this.readFields();
+        this.view.showStartingDraft(draft);
+        this.mentionList = this.createMentionList();
+        this.syncDraftFromFields();
         this.draw();
-        this.listen();
+        listenTo(this, this.listening.signal);
 
         if (settings.isEdit) this.startEditing();
-        if (this.hasUnsentEdit()) {
-            this.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
+        if (this.waiting.hasUnsentEdit) {
+            this.view.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
         }
     }
 
-    /** The check box that marks a post as a question, or an edit with a new stance. */
-    get mark() { return /** @type {HTMLInputElement | null} */ (this.root.querySelector('[data-part="mark"]')); }
-
-    /** True for the box below a discussion's posts. */
-    get isInDock() { return !!this.root.closest('.dock'); }
-
-    /** @param {string} selector */
-    find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
-
-    /** True if an edit in this discussion is still queued. */
-    hasUnsentEdit() {
-        // An edit's queue is stored under the same storage key as this box's queue, followed by a slash and the post's id.
-        const editQueuePrefix = `${this.sender.queue.key}/`;
-        return storageKeys(editQueuePrefix).length > 0;
-    }
-
-    /** Fills the fields with the starting draft. Text that was typed before this script loaded goes after the draft's text. */
-    showFirstDraft() {
-        const { textarea, draft } = this;
-        const serverText = textarea.defaultValue;
-        const hasTyped = textarea.value !== serverText;
-        if (draft.text !== serverText) textarea.value = hasTyped ? `${draft.text}\n${textarea.value}` : draft.text;
-
-        // The caret moves to the end of the text, unless the writer is already typing.
-        const hasFocus = document.activeElement === textarea;
-        if (textarea.textLength && !hasFocus) textarea.selectionStart = textarea.textLength;
-        if (this.mark?.value === draft.stance) this.mark.checked = true;
+    /** The list of names that is suggested after an @. */
+    createMentionList() {
+        return suggestNames({
+            box: this.view.textarea,
+            list: this.view.find('[role="listbox"]'),
+            liveRegion: this.view.liveRegion,
+            known: this.pickedPeople,
+            owner: () => this.composer,
+            onPicked: () => this.syncDraftFromFields(),
+            warn: (/** @type {string} */ sentence) => this.view.say(sentence),
+        });
     }
 
     startEditing() {
         // The focus waits until rows.js has put the row in place.
-        queueMicrotask(() => this.focus());
-        if (this.draft.revision) this.say('Your unsaved edit is restored. Press Save, or Cancel to discard it.');
+        queueMicrotask(() => this.view.focus());
+        if (drafts.wasEverChanged(this.draft)) this.view.say('Your unsaved edit is restored. Press Save, or Cancel to discard it.');
 
         // An edit is not sent after a reload, since the post may have been edited elsewhere.
-        if (this.sender.hasWaitingPosts) this.sender.queue.store([]);
+        if (!this.waiting.isEmpty) this.waiting.dropAll();
     }
 
-    /**
-     * Adds a listener that stop() removes.
-     * @param {EventTarget} target
-     * @param {string} types Event names, separated by spaces.
-     * @param {(event: any) => void} listener
-     */
-    on = (target, types, listener, capture = false) => {
-        for (const type of types.split(' ')) target.addEventListener(type, listener, { signal: this.listening.signal, capture });
-    };
-
-    listen() {
-        const { root, textarea, on } = this;
-
-        // A browser may report each line of a paste, so the fields are read once a frame, and when the page is hidden or closed.
-        on(textarea, 'input', () => {
-            this.pendingFrame ||= requestAnimationFrame(() => this.readFields());
-        });
-        on(root, 'change', () => this.readFields());
-        on(document, 'visibilitychange', () => this.readFields());
-        on(window, 'pagehide', () => {
-            this.readFields();
-            this.saver.save();
-        });
-
-        // press-queue.js fires 'presses' when a queue changes, and rows.js fires 'rowschanged' when it has arranged the posts.
-        on(window, 'presses', () => this.draw());
-        on(document, 'rowschanged', () => this.onRowsChanged());
-        on(textarea, 'blur', () => setTimeout(this.names.close, closeNamesAfterMs));
-        on(textarea, 'beforeinput', event => this.refuseTooMuchText(event));
-        on(textarea, 'keydown', event => this.onKey(event));
-        takeFiles(root, { isConnected: () => !!this.owner && !connection.isDown, say: words => this.say(words), on });
-
-        // pause.js fires 'beforeresume' as a paused page wakes up. The old Composer ended with the old circuit.
-        on(window, 'beforeresume', () => {
-            this.owner = null;
-        });
-
-        // The box is one line until it is used. Safari gives buttons no focus, so :focus-within can't do this.
-        on(textarea, 'focusin input click', () => this.setOpen(true));
-        on(window, 'click', event => this.closeUnlessInside(event.target), /* capture */ true);
-        if (document.activeElement === textarea) this.setOpen(true);
-    }
-
-    /** @param {boolean} isOpen */
-    setOpen(isOpen) { this.root.toggleAttribute('data-open', isOpen); }
-
-    /** @param {Element} clicked */
-    closeUnlessInside(clicked) {
-        if (!clicked.closest('.dock, .composer')) this.setOpen(false);
-    }
-
-    onRowsChanged() {
-        this.draw();
-        const isDraftAmongPosts = !!document.getElementById(`post-${this.draft.key}`);
-        if (isDraftAmongPosts) this.clearIfPostedElsewhere();
-    }
-
-    /** @param {InputEvent} event */
-    refuseTooMuchText(event) {
-        const { maxPosted, maxSaved } = this.settings;
-        const { textLength, selectionStart, selectionEnd } = this.textarea;
-        const addedLength = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
-        const newLength = textLength - (selectionEnd - selectionStart) + addedLength;
-        if (newLength <= maxSaved) return;
-
-        event.preventDefault();
-        const advice = `A post holds ${withCommas(maxPosted)}: paste less, or link to it.`;
-        this.say(`That would be more than ${withCommas(maxSaved)} characters. ${advice}`);
-    }
-
-    /** @param {KeyboardEvent} event */
-    onKey(event) {
-        if (this.names.isOpen()) {
-            this.names.press(event);
-            return;
-        }
-
-        const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
-        if (!isShortcut) return;
-        event.preventDefault();
-
-        // A held or repeated key must not confirm a warning that the first press brings up.
-        const text = this.textarea.value;
-        const isRepeat = text === this.lastShortcut.text && event.timeStamp - this.lastShortcut.at < repeatedKeyWithinMs;
-        if (event.repeat || isRepeat) return;
-
-        this.lastShortcut = { text, at: event.timeStamp };
-        this.post();
-    }
-
-    /** Brings the draft up to date with the text and the check box. */
-    readFields() {
-        cancelAnimationFrame(this.pendingFrame);
-        this.pendingFrame = 0;
-        const text = this.textarea.value;
-        const stance = this.mark?.checked ? this.mark.value : 'None';
-        if (text === this.draft.text && stance === this.draft.stance) return;
-
-        this.sender.setAsideIfReplaced(text);
-
-        // Typing clears the message, unless the text is still too long or its post is still waiting.
-        const isWithinLimit = text.length <= this.settings.maxPosted;
-        if (isWithinLimit && !this.sender.postInBox) this.say('');
-        this.change({ text, stance });
-        this.names.askLater();
-        if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalWriting();
-    }
-
-    signalWriting() {
-        this.typingSignaledAt = performance.now();
-        call(this.owner, 'OnTyping').catch(() => { });
-    }
-
-    /** Makes a new revision of the draft, and stores it. @param {Partial<Draft>} changes */
-    change(changes) {
-        this.draft = { ...this.draft, ...changes };
-        this.storeNewRevision();
-    }
-
-    storeNewRevision() {
-        const revision = Math.max(Date.now(), this.draft.revision + 1);
-        this.draft = { ...this.draft, known: [...this.mentions], revision };
-        this.stored.write(this.draft);
-
-        const isEarlierTextWaiting = !!this.sender.postInBox && !this.sender.queue.isSending;
-        if (isEarlierTextWaiting) this.say(`Press ${this.buttonLabel} again to send it with your changes.`);
-        this.draw();
-        this.saver.saveSoon();
-    }
-
-    draw() {
-        showWaiting(this.find('.waiting'), this.sender.postsSetAside);
-        showFiles(this.find('.attached'), this.draft.files);
-        showLength(this.find('[data-part="count"]'), this.textarea, this.draft.text.length, this.settings.maxPosted);
-        showCitation(this.find('.cited'), this.draft.citation);
-
-        const button = this.find('[data-part="post"]');
-        if (this.sender.isDraftQueued) button.setAttribute('aria-busy', 'true');
-        else button.removeAttribute('aria-busy');
-    }
-
-    /** Shows a message below the box, or above the page if the box is gone. '' clears the message. @param {string} sentence */
-    say(sentence) {
-        if (sentence && !this.root.isConnected) notify(sentence);
-        const message = this.find('[data-part="say"]');
-        setText(message, sentence);
-        message.hidden = !sentence;
-
-        // The form above this box may have grown, and pushed the message out of sight.
-        if (sentence && this.root.closest('.new-thread')) message.scrollIntoView({ block: 'nearest' });
-    }
-
-    /** Announces words to a screen reader, without showing them. @param {string} words */
-    announce(words) {
-        const status = this.find('[data-part="heard"]');
-        setText(status, words);
-        setTimeout(() => setText(status, ''), clearAnnouncementAfterMs);
-    }
-
-    /** Scrolls the whole box into view. WebKit would show only the text, and leave its button below the screen. */
-    focus() {
-        this.textarea.focus({ preventScroll: true });
-        this.setOpen(true);
-
-        const { top, bottom } = this.root.getBoundingClientRect();
-        const isSticky = getComputedStyle(this.root.parentElement ?? this.root).position === 'sticky';
-        const isInView = top >= 0 && bottom <= innerHeight;
-        if (!isSticky || !isInView) this.root.scrollIntoView({ block: 'nearest' });
-    }
-
-    /**
-     * Sets or removes the post that the draft replies to or quotes. A reply is still a reply after a quote is added.
-     * @param {Citation | null} citation
-     */
-    cite(citation) {
-        // The citation is for her next post, so a post that still waits in the box makes way.
-        if (citation) this.sender.setAsideIfWaiting();
-        const replyTo = this.draft.citation?.replyTo;
-        this.change({ citation: citation ? { replyTo, ...citation } : null });
-        this.focus();
-    }
-
-    preview() {
-        this.readFields();
-        handOver(this.owner, this.draft, 'Preview').catch(() => this.say('The preview needs a connection. Your text is kept.'));
-    }
-
-    post() {
-        this.readFields();
-        if (this.sender.isDraftQueued) {
-            this.sender.queue.deliver();
-            return;
-        }
-
-        const problem = this.findProblem();
-        this.say(problem);
-        if (problem) return;
-
-        this.stored.write(this.draft);
-        this.sender.enqueue();
-    }
-
-    /** Why the draft can't be posted, or "". */
-    findProblem() {
-        const { text, files } = this.draft;
-        const { maxPosted, maxFiles } = this.settings;
-        if (!text.trim()) return 'This post is empty. Write a few words.';
-        if (text.length > maxPosted) return `A post holds ${withCommas(maxPosted)} characters. Shorten it, or send it as two.`;
-        if (files.length > maxFiles) return `A post can have up to ${maxFiles} files. Remove the others.`;
-        if (this.find('[data-uploading]')) return 'A file is still being attached. When it is listed, press Post again.';
-        return '';
-    }
-
-    /**
-     * The group and readers that the writer sees the post going to. A form's own fields for them are read first, because
-     * data-audience changes only after a round trip to the server.
-     */
-    audience() {
-        const form = this.root.parentElement;
-        const fields = [...form?.querySelectorAll('[data-audience-part]:is(select, :checked)') ?? []];
-        if (!fields.length) return this.root.dataset.audience;
-        return fields.map(field => /** @type {HTMLInputElement} */ (field).value).join(' ');
-    }
-
-    /** Puts another draft into the fields, without storing it. @param {Omit<Draft, 'revision'>} draft */
-    loadDraft(draft) {
-        this.draft = { ...draft, revision: this.draft.revision };
-        this.mentions.clear();
-        for (const [name, id] of draft.known) this.mentions.set(name, id);
-        this.textarea.value = draft.text;
-        if (this.mark) this.mark.checked = this.mark.value === draft.stance;
-    }
-
-    /** Puts another draft into the fields, and stores it. @param {Omit<Draft, 'revision'>} draft */
-    loadAndStoreDraft(draft) {
-        this.loadDraft(draft);
-        this.storeNewRevision();
-    }
-
-    /** Empties the box after its post was set aside. */
-    startNextPost() {
-        this.loadAndStoreDraft({ ...blankDraft, key: newKey() });
-        this.setOpen(document.activeElement === this.textarea);
-        this.announce('Your post waits above the writing box.');
-    }
-
-    /** Puts a post that waited back into the box, below any text that is there. @param {Draft} draft */
-    appendDraft(draft) {
-        this.readFields();
-        this.sender.setAsideIfWaiting();
-
-        const current = this.draft;
-        const text = current.text.trim() ? `${current.text}\n\n${draft.text}` : draft.text;
-        const newFiles = (draft.files ?? []).filter(file => !current.files.some(other => other.hash === file.hash));
-        const files = [...current.files, ...newFiles];
-        const known = [...current.known, ...draft.known];
-        this.loadAndStoreDraft({ ...draft, text, files, known, citation: draft.citation ?? current.citation });
-        this.say('');
-    }
-
-    /** Empties the box after its draft was posted. @param {string} nextKey */
-    clear(nextKey, { isElsewhere = false } = {}) {
-        const detail = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
-        this.forget();
-        this.loadDraft({ ...blankDraft, key: nextKey });
-        this.draw();
-        this.say('');
-        this.setOpen(false);
-        if (!this.settings.isEdit && !isElsewhere) this.root.dispatchEvent(new CustomEvent('posted', { bubbles: true, detail }));
-        this.announce(this.settings.isEdit ? 'Saved' : 'Posted');
-    }
-
-    /** Empties the box if another tab or device has posted this draft. If text was added here, the box keeps it as a new draft. */
-    async clearIfPostedElsewhere() {
-        if (this.sender.postInBox) return;
-
-        const { key } = this.draft;
-        const postedText = await call(this.owner, 'TextPostedUnder', key).catch(() => null);
-        if (!postedText || key !== this.draft.key || this.sender.postInBox) return;
-
-        // lettersOf drops white space and control characters, which the hub tidies in a post.
-        const { value, defaultValue } = this.textarea;
-        const isUntouched = value === defaultValue;
-        const isAlreadyInPost = lettersOf(postedText)?.startsWith(lettersOf(value) ?? '');
-        if (isUntouched || isAlreadyInPost) this.clear(newKey(), { isElsewhere: true });
-        else this.change({ key: newKey() });
-    }
-
-    /** Removes the file with this hash from the draft, and adds the given files. @param {string} hash @param {AttachedFile[]} added */
-    replaceFile(hash, ...added) {
-        this.readFields();
-        const others = this.draft.files.filter(file => file.hash !== hash);
-        this.change({ files: [...others, ...added] });
-    }
-
-    /** Removes the draft from this browser, and stops saving it. */
-    forget() {
-        this.readFields();
-        this.saver.savedRevision = this.draft.revision;
-        this.stored.remove();
-        this.sender.dropPostInBox();
-    }
-
-    /** @param {Owner} owner */
-    connect(owner) {
-        this.owner = owner;
-        this.sender.connect();
+    /** @param {import('./circuit.js').Owner} composer */
+    connect(composer) {
+        this.composer = composer;
+        this.stopSending = this.sender.connect();
         connection.onReconnect.add(this.saver.saveSoon);
         this.saver.saveSoon();
-        this.names.askLater();
+        this.mentionList.askLater();
+        if (!drafts.wasEverChanged(this.draft) || !this.waiting.isEmpty) return;
 
-        // A draft's revision is 0 until its first change.
-        if (!this.draft.revision || this.sender.hasWaitingPosts) return;
-
-        if (!this.saver.isSaved) this.signalWriting();
+        if (!this.saver.isSaved) this.signalTyping();
         this.clearIfPostedElsewhere();
     }
 
     stop() {
-        this.owner = null;
-        this.readFields();
-        this.sender.stop();
+        this.composer = null;
+        this.syncDraftFromFields();
+        this.stopSending();
+        this.waiting.unpair();
         connection.onReconnect.delete(this.saver.saveSoon);
         this.listening.abort();
+    }
+
+    draw() {
+        this.view.draw(this.draft, this.waiting, this.settings.maxPosted);
+    }
+
+    syncInNextFrame() {
+        this.pendingFrame ||= requestAnimationFrame(() => this.syncDraftFromFields());
+    }
+
+    /** Takes what was typed or checked into the draft, stores it, and tells others that the writer is typing. */
+    syncDraftFromFields() {
+        cancelAnimationFrame(this.pendingFrame);
+        this.pendingFrame = 0;
+        const { text, stance } = this.view;
+        if (text === this.draft.text && stance === this.draft.stance) return;
+
+        this.setAsideIfTypedOver(text);
+
+        // Typing clears the message, unless the text is still too long or its post is still waiting.
+        const isWithinLimit = text.length <= this.settings.maxPosted;
+        if (isWithinLimit && !this.waiting.postInBox) this.view.say('');
+        this.changeDraft({ text, stance });
+        this.mentionList.askLater();
+        if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalTyping();
+    }
+
+    signalTyping() {
+        this.typingSignaledAt = performance.now();
+        call(this.composer, 'OnTyping').catch(() => { });
+    }
+
+    /** Makes a new revision of the draft, and stores it. @param {Partial<Draft>} changes */
+    changeDraft(changes) {
+        this.draft = { ...this.draft, ...changes, known: [...this.pickedPeople], revision: drafts.nextRevision(this.draft) };
+        this.localCopy.write(this.draft);
+
+        // A waiting post won't be sent once its text has changed. One that is being sent right now gets its message with the answer.
+        const isPostNowStale = !!this.waiting.postInBox && !this.waiting.queue.isSending;
+        if (isPostNowStale) this.view.say(`Press ${this.sender.buttonLabel} again to send it with your changes.`);
+        this.draw();
+        this.saver.saveSoon();
+    }
+
+    /** Puts another draft into the box, without storing it. @param {import('./post-draft.js').DraftContent} content */
+    loadDraft(content) {
+        this.draft = { ...content, revision: this.draft.revision };
+        this.pickedPeople.clear();
+        for (const [name, id] of content.known) this.pickedPeople.set(name, id);
+        this.view.setFields(content.text, content.stance);
+    }
+
+    /** Puts another draft into the box, and stores it. @param {import('./post-draft.js').DraftContent} content */
+    replaceDraft(content) {
+        this.loadDraft(content);
+        this.changeDraft({ text: content.text });
+    }
+
+    /** Removes the draft from this browser, and stops saving it. */
+    discardDraft() {
+        this.syncDraftFromFields();
+        this.saver.skipCurrentRevision();
+        this.localCopy.remove();
+        this.waiting.dropPostInBox();
+    }
+
+    /** Removes the file with this hash, and adds the given ones. @param {string} hash @param {Draft['files']} added */
+    replaceFile(hash, ...added) {
+        this.syncDraftFromFields();
+        const others = this.draft.files.filter(file => file.hash !== hash);
+        this.changeDraft({ files: [...others, ...added] });
+    }
+
+    /**
+     * Sets or removes the post that the draft replies to or quotes. A reply is still a reply after a quote is added.
+     * @param {import('./post-draft.js').Citation | null} citation
+     */
+    cite(citation) {
+        // The citation is for the next post, so a post that still waits in the box makes way.
+        if (citation) this.setAsideIfWaiting();
+        const replyTo = this.draft.citation?.replyTo;
+        this.changeDraft({ citation: citation ? { replyTo, ...citation } : null });
+        this.view.focus();
+    }
+
+    preview() {
+        this.syncDraftFromFields();
+        handOver(this.composer, this.draft, 'Preview').catch(() => this.view.say('The preview needs a connection. Your text is kept.'));
+    }
+
+    /** Queues the draft. If it is queued already, it is sent again now. */
+    post() {
+        this.syncDraftFromFields();
+        if (this.waiting.holds(this.draft)) {
+            this.waiting.queue.deliver();
+            return;
+        }
+
+        const uploadProblem = this.view.isUploading ? 'A file is still being attached. When it is listed, press Post again.' : '';
+        const problem = drafts.findProblem(this.draft, this.settings) || uploadProblem;
+        this.view.say(problem);
+        if (problem) return;
+
+        this.localCopy.write(this.draft);
+        this.waiting.add(this.draft, this.view.audience, this.settings.isEdit);
+
+        // On "posting" the page scrolls to its end, where a new post appears. Someone who replies stays where she is reading.
+        const isReply = !!this.draft.citation?.replyTo;
+        if (!isReply) this.view.fire('posting');
+        if (connection.isDown || this.waiting.isBlocked) this.setAsideIfWaiting();
+    }
+
+    /** If the draft is queued, moves it above the box and empties the box. Only the box below a discussion can do that. */
+    setAsideIfWaiting() {
+        const post = this.waiting.postInBox;
+        if (!post || !this.waiting.holds(this.draft) || !this.view.isInDock) return;
+
+        this.waiting.setAside(post, this.draft);
+        this.replaceDraft(drafts.blankDraft(drafts.newKey()));
+        this.view.setOpen(this.view.hasFocus);
+        this.view.announce('Your post waits above the writing box.');
+    }
+
+    /** A post that is typed over before the hub has answered may yet be refused, so its text is kept. @param {string} newText */
+    setAsideIfTypedOver(newText) {
+        const post = this.waiting.postInBox;
+        const pressedDraft = post?.pressed;
+        if (!post || !pressedDraft || !this.view.isInDock || drafts.isCorrectionOf(newText, post.text)) return;
+
+        // What is in the box now is a new post, with a new key and only the files that were attached since.
+        const files = drafts.withoutFiles(this.draft.files, pressedDraft.files);
+        this.draft = { ...this.draft, key: drafts.newKey(), files, asked: undefined };
+
+        // The writer may have meant to cancel the post, so it is sent again only when she asks for that.
+        post.isReplaced = true;
+        this.waiting.setAside(post, pressedDraft);
+    }
+
+    /** Takes a post that was set aside back into the box, below any text that is there. @param {string | null} key */
+    takeBack(key) {
+        const takenDraft = this.waiting.remove(key);
+        if (!takenDraft) {
+            this.view.say('It is being sent right now. Try again.');
+            return;
+        }
+
+        this.syncDraftFromFields();
+        this.setAsideIfWaiting();
+        this.replaceDraft(drafts.joinDrafts(this.draft, takenDraft));
+        this.view.say('');
+        this.view.focus();
+        this.waiting.queue.deliver();
+    }
+
+    /** Sends the refused post that blocks the queue again. */
+    postAgain() {
+        if (!this.waiting.isBlocked) return;
+
+        this.waiting.unblock(this.view.audience);
+        this.view.focus();
+        this.waiting.queue.deliver();
+    }
+
+    /** Empties the box after the hub has recorded its post. @param {string} nextKey */
+    clearAfterPost(nextKey) {
+        const posted = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
+        this.clear(nextKey);
+        if (!this.settings.isEdit) this.view.fire('posted', posted);
+    }
+
+    /** Empties the box if another tab or device has posted this draft. If text was added here, the box keeps it as a new draft. */
+    async clearIfPostedElsewhere() {
+        if (this.waiting.postInBox) return;
+
+        const { key } = this.draft;
+        const postedText = await call(this.composer, 'TextPostedUnder', key).catch(() => null);
+        const hasMovedOn = key !== this.draft.key || !!this.waiting.postInBox;
+        if (!postedText || hasMovedOn) return;
+
+        const { text, serverText } = this.view;
+        const hasUnpostedText = text !== serverText && !drafts.postBeginsWith(postedText, text);
+        if (hasUnpostedText) this.changeDraft({ key: drafts.newKey() });
+        else this.clear(drafts.newKey());
+    }
+
+    /** @param {string} nextKey */
+    clear(nextKey) {
+        this.discardDraft();
+        this.loadDraft(drafts.blankDraft(nextKey));
+        this.draw();
+        this.view.say('');
+        this.view.setOpen(false);
+        this.view.announce(this.settings.isEdit ? 'Saved' : 'Posted');
     }
 }

@@ -54,6 +54,7 @@ public sealed partial class HearingReportPage : LiveComponent
     /// <summary>The next bill that waits to be heard. Null until the hearing has its first report.</summary>
     private BillHeard? NextOnceBegun => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
 
+    private bool IsLoading => watch is null or { View: null, State: not LiveState.Live };
     private bool ShowsPositions => View.Bills.Length <= MaxPositions;
     private LetterRules Rules => rules?.Result ?? LetterRules.Initial;
     private DateTimeOffset Now => Clock.GetUtcNow();
@@ -141,7 +142,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private async Task ReadNotes() => notes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
 
     /// <summary>To strike a report is to take it back.</summary>
-    private bool MayStrike(HearingEntry entry) => watch?.Viewer is { } viewer && HearingRights.MayStrike(viewer, entry);
+    private bool MayTakeBack(HearingEntry entry) => watch?.Viewer is { } viewer && HearingRights.MayStrike(viewer, entry);
 
     /// <summary>A bill's reports expand when the bill comes up, and stay expanded, since someone may be writing a note there.</summary>
     private bool IsUnfolded(BillHeard heard, BillHeard? upNow)
@@ -150,6 +151,18 @@ public sealed partial class HearingReportPage : LiveComponent
             unfoldedBills.Add(heard.Bill);
         return unfoldedBills.Contains(heard.Bill);
     }
+
+    /// <summary>The desk starts on the bill that is up now, or else on the next bill if the hearing has begun.</summary>
+    private void ChooseFirstBill()
+    {
+        if (chosen is not null || !MayReport)
+            return;
+
+        var first = UpNow ?? NextOnceBegun;
+        chosen = first?.Bill;
+    }
+
+    private Refusal? ValidateResult() => HearingResultRules.ValidateResult(View, Hearing, watch!.Viewer!.Profile, Now);
 
     private void Choose(BillId bill)
     {

@@ -35,8 +35,8 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
         Task PostAndTypeOver(string next) => writer.WritingBox().EvaluateAsync(
             """
             async (box, next) => {
-                const { composerIn } = await import('./composer.js');
-                composerIn(box).post();
+                const { boxAround } = await import('./composer.js');
+                boxAround(box).post();
                 box.value = next;
                 box.dispatchEvent(new Event('input', { bubbles: true }));
             }

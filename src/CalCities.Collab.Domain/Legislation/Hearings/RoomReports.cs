@@ -17,6 +17,8 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     private readonly HearingMembers? members = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
 
     private readonly bool isStaff = HearingRights.MayManage(by.Profile);
+
+    // A hearing belongs to no group of the league, so bylines and rights are those that a person has league-wide, as before the Board.
     private readonly Byline byline = Byline.Of(by.Profile, GroupId.Board);
 
     private bool IsAtEntryLimit => state.LastEntry >= HearingDecider.MaxEntries;
@@ -45,7 +47,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
 
         var vote = new MemberVote(legislator.Legislator, legislator.Name, c.Ballot);
         var mark = new RollMark(c.Round, vote, isStaff);
-        var earlierMark = bill.Marks.FirstOrDefault(mark.Replaces);
+        var earlierMark = bill.Marks.FirstOrDefault(earlier => mark.Replaces(earlier));
         var earlierBallot = earlierMark?.Vote.Ballot ?? Ballot.NotVoting;
 
         // An unchanged vote is recorded only when staff repeat what a member entered, because that confirms it.
@@ -91,6 +93,8 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.RollChanged;
         if (ayes + noes == 0)
             return HearingRefusals.NoVotesYet;
+
+        // A roll by name is counted against the confirmed list, so unlike totals in ValidateCount it gets no margin for a vacant seat.
         if (moment.Kind == MomentKind.Failed && ayes >= members.Needed)
             return HearingRefusals.EnoughAyes(members.Needed);
         return AddReport(bill, moment, votes);
@@ -137,10 +141,13 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
 
         if (bill.Last is { } last)
         {
-            // A result that was reported as totals can be reported again with names. The earlier words stay unless new ones are given.
+            // A result that was reported as totals can be reported again with names. At the limit, it is treated as any other report.
             var addsNames = votes is not null && bill.LacksNames() && IsSameCount(last.Moment, moment);
             if (addsNames && !IsAtEntryLimit)
-                return CreateCountedReport(bill, moment.Words == "" ? last.Moment : moment, votes);
+            {
+                var hasNewWords = moment.Words != "";
+                return CreateCountedReport(bill, hasNewWords ? moment : last.Moment, votes);
+            }
 
             // A repeated report changes nothing, except that a repeat by staff confirms the first report.
             if (IsRepeat(bill, last.Moment, moment))

@@ -62,7 +62,7 @@ public sealed partial class Composer
         key = written.Key!;
         var (parent, quote) = FindCited(written.Citation);
         ImmutableArray<MemberId> mentions = [.. (written.Mentions ?? []).Select(id => new MemberId(id))];
-        return new Draft(Place, written.Revision, Command, DraftsPost, text, stance, parent, quote, mentions)
+        return new Draft(Place, written.Revision, Command, TargetPostId, text, stance, parent, quote, mentions)
         {
             Attachments = written.Files is [_, ..] files ? [.. files] : null,
             Replaces = written.Replaces,

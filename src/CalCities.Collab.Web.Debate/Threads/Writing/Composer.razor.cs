@@ -37,7 +37,7 @@ public sealed partial class Composer : ScriptComponent
     private int? LatestRevision => Editing?.Revisions.Length - 1;
 
     /// <summary>The id of the post that the draft edits or will become.</summary>
-    private PostId DraftsPost => Editing?.Id ?? new PostId(key);
+    private PostId TargetPostId => Editing?.Id ?? new PostId(key);
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
     [Parameter, EditorRequired] public required GroupId Group { get; set; }
@@ -220,7 +220,7 @@ public sealed partial class Composer : ScriptComponent
     {
         if (Addressee is not var (member, name))
             return null;
-        return new Draft(Place, Revision: 0, Command, DraftsPost, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
+        return new Draft(Place, Revision: 0, Command, TargetPostId, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
     }
 }
 

@@ -16,16 +16,16 @@ internal sealed class DraftParts
     private int partCount;
 
     /// <summary>Appends a part. The part at index 0 starts a new text.</summary>
-    public void Add(long partsRevision, int index, string? part)
+    public void Add(long draftRevision, int index, string? part)
     {
         if (index == 0)
         {
             text.Clear();
-            revision = partsRevision;
+            revision = draftRevision;
             partCount = 0;
         }
 
-        var isNext = partsRevision == revision && index == partCount;
+        var isNext = draftRevision == revision && index == partCount;
         var fits = part is not null && index < MaxParts && text.Length + part.Length <= IDraftsAndMarksGrain.MaxTextLength;
         if (!isNext || !fits)
         {

@@ -15,7 +15,7 @@ public sealed record WrittenPost(string? Key, long Revision, int Parts, string? 
     /// <inheritdoc cref="Draft.Replaces"/>
     public int? Replaces { get; init; }
 
-    /// <summary>The question that the hub asked about this draft, and that its writer has answered by pressing again.</summary>
+    /// <summary>The hub's warning about this draft, which its writer has confirmed by pressing again.</summary>
     public string? Asked { get; init; }
 
     /// <summary>Null if the browser sent no stance's name.</summary>

@@ -60,7 +60,7 @@ public sealed partial class DiscussionTests
         var first = await box.Post("Ask @Nobody");
         var second = await box.Post("Tell @Nobody", Written with { Key = "key2" });
 
-        Assert.Equal((true, true), (first.IsQuestion, second.IsQuestion));
+        Assert.Equal((true, true), (first.IsWarning, second.IsWarning));
         Assert.Null((await box.Post("Ask @Nobody", Written with { Asked = first.Refusal })).Refusal);
     }
 

@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab.Threads.Writing;
+
+// The warnings that a writer must confirm, by pressing again, before her draft is posted.
+public sealed partial class Composer
+{
+    /// <summary>Matches an @ and a capitalized name, such as "@Mayor, Davis".</summary>
+    [GeneratedRegex(@"(?<=^|[\s(])@\p{Lu}[\p{L}-]{1,30}(,? \p{Lu}[\p{L}-]{1,30}){0,6}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex TypedMention { get; }
+
+    /// <summary>All warnings about a draft as one text, or "" if there are none.</summary>
+    private async Task<string> FindWarning(Draft draft)
+    {
+        var aboutEdit = WarningAboutOtherEdit(draft);
+        var aboutName = await WarningAboutTypedName(draft);
+        return $"{aboutEdit} {aboutName}".Trim();
+    }
+
+    /// <summary>
+    /// Warns before replacing an edit that was made elsewhere. The warning names that edit's version, so that a further edit
+    /// makes it a new warning.
+    /// </summary>
+    private string? WarningAboutOtherEdit(Draft draft)
+    {
+        if (draft.Replaces is null || draft.Replaces == LatestRevision)
+            return null;
+
+        return $"You edited this post in another tab or on another device. Its version {LatestRevision + 1} is shown above. "
+            + $"To replace that, press {Labels.Button} again.";
+    }
+
+    /// <summary>Warns about a name that was typed after an @ but not picked from the list, because nobody would be notified.</summary>
+    private async Task<string?> WarningAboutTypedName(Draft draft)
+    {
+        var withoutMentions = draft.Text;
+        foreach (var person in await Mentioned(draft))
+            withoutMentions = withoutMentions.Replace($"@{person.Name}", "", StringComparison.Ordinal);
+
+        var earlierText = Editing?.Text?.Body ?? "";
+        var typed = TypedMention.Matches(withoutMentions).Select(match => match.Value);
+        var newName = typed.FirstOrDefault(name => !earlierText.Contains(name, StringComparison.Ordinal));
+        if (newName is null)
+            return null;
+
+        return $"“{newName}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @. "
+            + $"To send it as it is, press {Labels.Button} again.";
+    }
+}
