@@ -74,7 +74,7 @@ export class BoxView {
         showLength(this.find('[data-part="count"]'), this.textarea, draft.text.length, maxLength);
         showCitation(this.find('.cited'), draft.citation);
 
-        if (waiting.holds(draft)) this.postButton.setAttribute('aria-busy', 'true');
+        if (waiting.isQueuedUnchanged(draft)) this.postButton.setAttribute('aria-busy', 'true');
         else this.postButton.removeAttribute('aria-busy');
     }
 

@@ -34,7 +34,7 @@ function mentionsIn({ text, known: pickedPeople }) {
  * @param {string} method
  * @param {...unknown} args
  */
-export async function handOver(composer, draft, method, ...args) {
+export async function callWithDraft(composer, draft, method, ...args) {
     const { key, revision, stance, citation, files, asked, replaces } = draft;
     const parts = splitIntoParts(draft.text);
     const written = { key, revision, parts: parts.length, stance, citation, mentions: mentionsIn(draft), files, asked, replaces };
@@ -96,7 +96,7 @@ export class DraftSaver {
 
     /** @param {Draft} draft */
     async trySave(draft) {
-        const isStored = await handOver(this.box.composer, draft, 'SaveDraft').catch(() => false);
+        const isStored = await callWithDraft(this.box.composer, draft, 'SaveDraft').catch(() => false);
         if (isStored) this.savedRevision = Math.max(draft.revision, this.savedRevision);
     }
 }

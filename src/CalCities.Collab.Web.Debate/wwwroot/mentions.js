@@ -4,7 +4,7 @@ import { debounce, call } from './circuit.js';
 /** A name that is taken goes into `box`, and with its member's id into `known`. */
 export function suggestNames({ box, list, liveRegion, owner, known, onPicked, warn }) {
     let people = [], at = -1, asked = 0;
-    const askLater = debounce(120, ask);
+    const scheduleSuggestions = debounce(120, ask);
 
     function beginning() {
         const match = /(?:^|[\s(])@([^@\n]{0,40})$/u.exec(box.value.slice(0, box.selectionStart));
@@ -77,5 +77,5 @@ export function suggestNames({ box, list, liveRegion, owner, known, onPicked, wa
         if (step) point();
     }
 
-    return { askLater, close, press, isOpen: () => people.length > 0 };
+    return { scheduleSuggestions, close, press, isOpen: () => people.length > 0 };
 }

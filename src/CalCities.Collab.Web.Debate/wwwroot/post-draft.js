@@ -1,7 +1,7 @@
 // A draft of a post, and the rules about it that need neither the page nor the hub. A draft is never changed in place.
 import { newId } from './press-queue.js';
 
-/** @typedef {{ hash: string, name: string, about: string }} AttachedFile */
+/** @typedef {{ hash: string, name: string, about: string }} AttachedFile `about` is its format and size, in words. */
 
 /**
  * The post that a draft quotes or replies to.
@@ -57,7 +57,17 @@ export function chooseStartingDraft(serverDraft, localDraft) {
 }
 
 /** @param {AttachedFile[]} files @param {AttachedFile[]} unwanted */
-export const withoutFiles = (files, unwanted) => files.filter(file => !unwanted.some(other => other.hash === file.hash));
+const withoutFiles = (files, unwanted) => files.filter(file => !unwanted.some(other => other.hash === file.hash));
+
+/**
+ * Makes what is in the box a new post, after the one that was sent: it gets a new key, and keeps only the files attached since.
+ * @param {Draft} sent
+ * @param {Draft} current
+ * @returns {Draft}
+ */
+export function nextDraftAfter(sent, current) {
+    return { ...current, key: newKey(), files: withoutFiles(current.files, sent.files), asked: undefined };
+}
 
 /** Joins two drafts, with the second one's text below the first one's. @param {Draft} first @param {Draft} second */
 export function joinDrafts(first, second) {

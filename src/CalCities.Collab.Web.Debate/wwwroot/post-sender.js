@@ -1,7 +1,7 @@
 // Sends a writing box's waiting posts to its Composer on the server, one at a time, and acts on each answer.
 // waiting-posts.js explains what it means for a post to be "in the box" or "set aside".
 import { call } from './circuit.js';
-import { handOver } from './draft-saver.js';
+import { callWithDraft } from './draft-saver.js';
 import { isPostedAs, newKey } from './post-draft.js';
 import { isLate } from './press-queue.js';
 import { isSetAside } from './waiting-posts.js';
@@ -51,7 +51,7 @@ export class PostSender {
 
         // A press is stale if it is very old, or the writer has changed the text since. It must then not post anything.
         const isStale = isLate(press) || post.revision !== draft.revision || !!post.isReplaced;
-        const request = isStale ? this.askIfPosted(post) : handOver(box.composer, draft, 'Post', post.audience);
+        const request = isStale ? this.askIfPosted(post) : callWithDraft(box.composer, draft, 'Post', post.audience);
 
         /** @type {PostAnswer | null} */
         const answer = await request.catch(() => null);

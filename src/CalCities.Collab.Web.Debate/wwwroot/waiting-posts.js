@@ -43,8 +43,8 @@ export class WaitingPosts {
     /** True if an edit of a post in this discussion is queued. Its queue's key is this one's, a slash and the post's id. */
     get hasUnsentEdit() { return storageKeys(`${this.queue.key}/`).length > 0; }
 
-    /** True if the post in the box is exactly this draft. @param {Draft} draft */
-    holds(draft) { return this.postInBox?.revision === draft.revision; }
+    /** True if this draft is the post in the box, and hasn't changed since the press. @param {Draft} draft */
+    isQueuedUnchanged(draft) { return this.postInBox?.revision === draft.revision; }
 
     /** Makes this queue take turns with a stream's buttons, so that a stance arrives before the post it marks. @param {string} stream */
     pairWith(stream) {
@@ -74,6 +74,16 @@ export class WaitingPosts {
         post.draft = draft;
         post.pressed = undefined;
         this.queue.save();
+    }
+
+    /**
+     * The writer may have meant to cancel a post that she typed over, so it is sent again only when she asks for that.
+     * @param {QueuedPost} post
+     * @param {Draft} draft
+     */
+    setAsideTypedOver(post, draft) {
+        post.isReplaced = true;
+        this.setAside(post, draft);
     }
 
     dropPostInBox() {

@@ -4,10 +4,13 @@
 //   draft-saver.js     saves the draft on the hub
 //   waiting-posts.js   keeps the posts that wait for the hub, which are either "in the box" or "set aside" above it
 //   post-sender.js     sends those posts
+//
+// After a press of Post, the text stays in the box until the hub answers. If the writer changes it meanwhile, the press is stale:
+// post-sender.js no longer sends it, and she has to press again.
 import { listenTo } from './box-events.js';
 import { BoxView } from './box-view.js';
 import { call, connection } from './circuit.js';
-import { DraftSaver, handOver } from './draft-saver.js';
+import { DraftSaver, callWithDraft } from './draft-saver.js';
 import { storedDraft } from './drafts.js';
 import { suggestNames } from './mentions.js';
 import * as drafts from './post-draft.js';
@@ -40,7 +43,10 @@ export class WritingBox {
         this.waiting = new WaitingPosts(settings.place);
         this.sender = new PostSender(this);
         this.saver = new DraftSaver(this, saved.revision);
-        if (!settings.isEdit) this.waiting.pairWith(root.closest('[data-stream]')?.getAttribute('data-stream') ?? '');
+
+        // New posts and the discussion's stance buttons are sent in the order in which they were pressed.
+        const stream = root.closest('[data-stream]')?.getAttribute('data-stream') ?? '';
+        if (!settings.isEdit) this.waiting.pairWith(stream);
 
         const serverDraft = { ...saved, text: this.view.serverText };
         const { draft, lostText } = drafts.chooseStartingDraft(serverDraft, prerenderedDraft ?? this.localCopy.read());
@@ -92,9 +98,12 @@ export class WritingBox {
         this.stopSending = this.sender.connect();
         connection.onReconnect.add(this.saver.saveSoon);
         this.saver.saveSoon();
-        this.mentionList.askLater();
-        if (!drafts.wasEverChanged(this.draft) || !this.waiting.isEmpty) return;
+        this.mentionList.scheduleSuggestions();
 
+        const hasUnsentDraft = drafts.wasEverChanged(this.draft) && this.waiting.isEmpty;
+        if (!hasUnsentDraft) return;
+
+        // She may have typed before the page was live, when others couldn't be told.
         if (!this.saver.isSaved) this.signalTyping();
         this.clearIfPostedElsewhere();
     }
@@ -129,7 +138,7 @@ export class WritingBox {
         const isWithinLimit = text.length <= this.settings.maxPosted;
         if (isWithinLimit && !this.waiting.postInBox) this.view.say('');
         this.changeDraft({ text, stance });
-        this.mentionList.askLater();
+        this.mentionList.scheduleSuggestions();
         if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalTyping();
     }
 
@@ -143,7 +152,7 @@ export class WritingBox {
         this.draft = { ...this.draft, ...changes, known: [...this.pickedPeople], revision: drafts.nextRevision(this.draft) };
         this.localCopy.write(this.draft);
 
-        // A waiting post won't be sent once its text has changed. One that is being sent right now gets its message with the answer.
+        // This change makes a waiting press stale. If it is being sent right now, post-sender.js says so when the hub answers.
         const isPostNowStale = !!this.waiting.postInBox && !this.waiting.queue.isSending;
         if (isPostNowStale) this.view.say(`Press ${this.sender.buttonLabel} again to send it with your changes.`);
         this.draw();
@@ -193,13 +202,14 @@ export class WritingBox {
 
     preview() {
         this.syncDraftFromFields();
-        handOver(this.composer, this.draft, 'Preview').catch(() => this.view.say('The preview needs a connection. Your text is kept.'));
+        const request = callWithDraft(this.composer, this.draft, 'Preview');
+        request.catch(() => this.view.say('The preview needs a connection. Your text is kept.'));
     }
 
     /** Queues the draft. If it is queued already, it is sent again now. */
     post() {
         this.syncDraftFromFields();
-        if (this.waiting.holds(this.draft)) {
+        if (this.waiting.isQueuedUnchanged(this.draft)) {
             this.waiting.queue.deliver();
             return;
         }
@@ -221,7 +231,7 @@ export class WritingBox {
     /** If the draft is queued, moves it above the box and empties the box. Only the box below a discussion can do that. */
     setAsideIfWaiting() {
         const post = this.waiting.postInBox;
-        if (!post || !this.waiting.holds(this.draft) || !this.view.isInDock) return;
+        if (!post || !this.waiting.isQueuedUnchanged(this.draft) || !this.view.isInDock) return;
 
         this.waiting.setAside(post, this.draft);
         this.replaceDraft(drafts.blankDraft(drafts.newKey()));
@@ -229,19 +239,20 @@ export class WritingBox {
         this.view.announce('Your post waits above the writing box.');
     }
 
-    /** A post that is typed over before the hub has answered may yet be refused, so its text is kept. @param {string} newText */
+    /**
+     * If the writer replaces a waiting post's text with something new, the waiting post is set aside, so that its text isn't lost
+     * should the hub refuse it. A mere correction of the text leaves it in the box.
+     * @param {string} newText
+     */
     setAsideIfTypedOver(newText) {
         const post = this.waiting.postInBox;
-        const pressedDraft = post?.pressed;
-        if (!post || !pressedDraft || !this.view.isInDock || drafts.isCorrectionOf(newText, post.text)) return;
+        if (!post?.pressed || !this.view.isInDock) return;
 
-        // What is in the box now is a new post, with a new key and only the files that were attached since.
-        const files = drafts.withoutFiles(this.draft.files, pressedDraft.files);
-        this.draft = { ...this.draft, key: drafts.newKey(), files, asked: undefined };
+        const draftAtPress = post.pressed;
+        if (drafts.isCorrectionOf(newText, draftAtPress.text)) return;
 
-        // The writer may have meant to cancel the post, so it is sent again only when she asks for that.
-        post.isReplaced = true;
-        this.waiting.setAside(post, pressedDraft);
+        this.draft = drafts.nextDraftAfter(draftAtPress, this.draft);
+        this.waiting.setAsideTypedOver(post, draftAtPress);
     }
 
     /** Takes a post that was set aside back into the box, below any text that is there. @param {string | null} key */

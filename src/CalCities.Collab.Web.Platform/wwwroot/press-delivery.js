@@ -117,6 +117,8 @@ export function deliverByHttp(stream, showRecorded) {
     /** @type {import('./press-queue.js').Send} */
     async function sendFirst([press]) {
         const isRecorded = await postCommand(press.command);
+
+        // A refused press stays in the queue until the circuit sends it again, and its page can show why.
         if (!isRecorded) return 0;
         showRecorded(press);
         return 1;

@@ -152,9 +152,10 @@ export class PressQueue {
     }
 
     async deliver() {
-        const { next, send } = this;
+        const { send } = this;
+        const firstBeforeSend = this.next;
         const batch = this.pressesInTurn();
-        if (!next || !send || this.isSending || !batch.length) return;
+        if (!firstBeforeSend || !send || this.isSending || !batch.length) return;
 
         clearTimeout(this.retryTimer);
         this.isSending = true;
@@ -164,7 +165,7 @@ export class PressQueue {
         // Presses may have been added, replaced or held during the call, so the queue is read again.
         const answered = batch.slice(0, answeredCount);
         this.waiting = this.waiting.filter(press => !answered.includes(press));
-        this.isStalled = this.next === next;
+        this.isStalled = this.next === firstBeforeSend;
         this.save();
 
         const hasSameSender = this.send === send;

@@ -28,7 +28,7 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
 
     /// <summary>Puts a draft away, if the one at that place is still of this command.</summary>
     [Alias("PutAway")]
-    Task PutAway(string place, CommandId command);
+    Task Delete(string place, CommandId command);
 
     /// <summary>What the member has read of each of these threads.</summary>
     [Alias("ReadIn")]
@@ -116,7 +116,7 @@ internal sealed class DraftsAndMarksGrain(
         return Task.FromResult(true);
     }
 
-    public async Task PutAway(string place, CommandId command)
+    public async Task Delete(string place, CommandId command)
     {
         var kept = drafts.State.Drafts.RemoveAll(draft => string.Equals(draft.Place, place, StringComparison.Ordinal) && draft.Command == command);
         if (kept.Count == drafts.State.Drafts.Count)

@@ -3,7 +3,7 @@ using Microsoft.JSInterop;
 namespace CalCities.Collab.Threads.Writing;
 
 // Posts a draft that the browser has queued (post-sender.js). The same press can come several times, and is posted once, because
-// the post's id is made from the draft's key. So a key is used up once it is posted, and the answer then has a new one.
+// the post's id is made from the draft's key. So a key is used up once it is posted, and the PostAnswer has the next draft's key.
 public sealed partial class Composer
 {
     private const string AlreadyPosted = "Your earlier text was already posted. If this is something new, send it again.";
@@ -27,7 +27,7 @@ public sealed partial class Composer
         if (postedText is null)
             return "";
 
-        var isThisBoxsDraft = draftKey == key;
+        var isThisBoxsDraft = draftKey == currentKey;
         if (isThisBoxsDraft)
             await StartNextDraft(postedText);
         return postedText;
@@ -38,15 +38,16 @@ public sealed partial class Composer
     public async Task<PostAnswer> Post(WrittenPost written, string? audience)
     {
         if (isSending)
-            return PostAnswer.Unsure("It is already being sent.", key);
+            return PostAnswer.Unsure("It is already being sent.", currentKey);
 
+        // TakeDraft makes the written draft this box's current one, and so sets currentKey.
         var draft = TakeDraft(written);
         if (draft is null)
-            return PostAnswer.Refused("That didn't go through. Your text is kept: send it again.", key);
-        if (FindPostedText(written.Key) is { } postedText)
+            return PostAnswer.Refused("That didn't go through. Your text is kept: send it again.", currentKey);
+        if (FindPostedText(currentKey) is { } postedText)
             return await AnswerRepeat(postedText, draft);
         if (audience != Audience)
-            return PostAnswer.Refused(AudienceChanged, key);
+            return PostAnswer.Refused(AudienceChanged, currentKey);
 
         isSending = true;
         try
@@ -74,17 +75,19 @@ public sealed partial class Composer
         await IgnoreDraftFailure(Drafts.Save(draft));
         var fileProblem = unfinishedUpload ?? await AttachmentRefusal(draft);
         if (fileProblem is not null)
-            return PostAnswer.Refused(fileProblem, key);
+            return PostAnswer.Refused(fileProblem, currentKey);
         if (IsUnchangedEdit(draft))
-            return PostAnswer.Refused("Nothing has changed. Change the text, or press Cancel.", key);
+            return PostAnswer.Refused("Nothing has changed. Change the text, or press Cancel.", currentKey);
+
+        // An edit replaces only the revision that the warnings were checked against. If another edit arrives meanwhile, it is refused.
+        var checkedRevision = LatestRevision;
 
         // The writer confirms a warning by pressing again. The browser then sends back the warning that it showed.
-        var shownRevision = LatestRevision;
         var warning = await FindWarning(draft);
         if (warning.Length > 0 && warning != confirmedWarning)
-            return PostAnswer.Warning(warning, key);
+            return PostAnswer.Warning(warning, currentKey);
 
-        var outcome = await Send(draft with { Replaces = shownRevision }, Editing?.Id);
+        var outcome = await Send(draft with { Replaces = checkedRevision }, Editing?.Id);
         return await AnswerOutcome(outcome, draft);
     }
 
@@ -97,14 +100,14 @@ public sealed partial class Composer
         }
 
         if (outcome is not Outcome.Refused { Refusal: var refusal })
-            return PostAnswer.Unsure("The hub can't confirm yet that this was saved.", key);
+            return PostAnswer.Unsure("The hub can't confirm yet that this was saved.", currentKey);
 
         var isKeyUsedUp = refusal == KernelRefusals.CommandIdReused || refusal == ThreadRefusals.PostIdTaken;
         if (!isKeyUsedUp)
-            return PostAnswer.Refused(refusal.Sentence, key);
+            return PostAnswer.Refused(refusal.Sentence, currentKey);
 
-        key = NewKey();
-        return PostAnswer.Refused(AlreadyPosted, key);
+        currentKey = NewKey();
+        return PostAnswer.Refused(AlreadyPosted, currentKey);
     }
 
     /// <summary>An edit that changes nothing isn't sent, because every edit resets the post's agreements.</summary>
@@ -113,7 +116,7 @@ public sealed partial class Composer
         if (Editing is not { Text: { } text })
             return false;
 
-        // An earlier edit through the API may have named no stance. Saving the same text confirms the stance, which is a change.
+        // If the text was edited without confirming its stance, as the API allows, saving it unchanged still confirms the stance.
         if (Editing.IsStanceOfEarlierText)
             return false;
 
@@ -135,16 +138,16 @@ public sealed partial class Composer
     /// <summary>Deletes the draft that is now a post, and returns the key for the next draft.</summary>
     private async Task<string> StartNextDraft(string postedText)
     {
-        lastPosted = (key, postedText);
-        await IgnoreDraftFailure(Drafts.PutAway(Place, Command));
-        key = NewKey();
+        lastPosted = (currentKey, postedText);
+        await IgnoreDraftFailure(Drafts.Delete(DraftPlace, DraftCommandId));
+        currentKey = NewKey();
         preview = null;
 
         // The messages about uploads (Composer.Attachments.cs) belonged to the posted draft.
         notAttached = [];
         fileNews = "";
         StateHasChanged();
-        return key;
+        return currentKey;
     }
 
     private async Task IgnoreDraftFailure(Task draftCall)

@@ -59,10 +59,10 @@ public sealed partial class Composer
         if (parts.TextOf(written) is not { } text || written.ReadStance() is not { } stance)
             return null;
 
-        key = written.Key!;
+        currentKey = written.Key!;
         var (parent, quote) = FindCited(written.Citation);
         ImmutableArray<MemberId> mentions = [.. (written.Mentions ?? []).Select(id => new MemberId(id))];
-        return new Draft(Place, written.Revision, Command, TargetPostId, text, stance, parent, quote, mentions)
+        return new Draft(DraftPlace, written.Revision, DraftCommandId, TargetPostId, text, stance, parent, quote, mentions)
         {
             Attachments = written.Files is [_, ..] files ? [.. files] : null,
             Replaces = written.Replaces,

@@ -5,7 +5,7 @@ namespace CalCities.Collab.Threads.Writing;
 // The warnings that a writer must confirm, by pressing again, before her draft is posted.
 public sealed partial class Composer
 {
-    /// <summary>Matches an @ and a capitalized name, such as "@Mayor, Davis".</summary>
+    /// <summary>Matches an @ and a capitalized name, such as "@Planner" or "@Mayor, Davis" (an office and its city).</summary>
     [GeneratedRegex(@"(?<=^|[\s(])@\p{Lu}[\p{L}-]{1,30}(,? \p{Lu}[\p{L}-]{1,30}){0,6}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex TypedMention { get; }
 

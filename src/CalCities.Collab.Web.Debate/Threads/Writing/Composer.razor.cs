@@ -26,18 +26,18 @@ public sealed partial class Composer : ScriptComponent
     private ElementReference root;
 
     /// <summary>The random key of the draft that the browser sent last. The command's id and a new post's id are made from it.</summary>
-    private string key = NewKey();
+    private string currentKey = NewKey();
 
     /// <summary>What the box starts with: its text, and the settings for writing-box.js as JSON. Null until the draft has loaded.</summary>
     private (string Text, string Settings)? start;
 
     private Task<bool>? scriptStart;
 
-    private CommandId Command => new(Editing is null ? $"post-{key}" : $"edit-{Editing.Id}-{key}");
+    private CommandId DraftCommandId => new(Editing is null ? $"post-{currentKey}" : $"edit-{Editing.Id}-{currentKey}");
     private int? LatestRevision => Editing?.Revisions.Length - 1;
 
     /// <summary>The id of the post that the draft edits or will become.</summary>
-    private PostId TargetPostId => Editing?.Id ?? new PostId(key);
+    private PostId TargetPostId => Editing?.Id ?? new PostId(currentKey);
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
     [Parameter, EditorRequired] public required GroupId Group { get; set; }
@@ -79,7 +79,7 @@ public sealed partial class Composer : ScriptComponent
     private IDraftsAndMarksGrain Drafts => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     /// <summary>The name under which the draft is saved. A thread has one draft for a new post, and one for each edited post.</summary>
-    private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
+    private string DraftPlace => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
 
     private (string Box, string Button) Labels => (Editing, IsFirst) switch
     {
@@ -96,7 +96,7 @@ public sealed partial class Composer : ScriptComponent
     private async Task CancelEdit()
     {
         // The draft is deleted on the server first, and then in the browser.
-        await Drafts.PutAway(Place, Command);
+        await Drafts.Delete(DraftPlace, DraftCommandId);
         await CallScript("forget");
         Close?.Invoke();
     }
@@ -114,19 +114,19 @@ public sealed partial class Composer : ScriptComponent
     {
         var saved = await ReadSavedDraft();
         if (saved is not null)
-            key = KeyIn(saved.Command);
+            currentKey = KeyIn(saved.Command);
 
         var mentioned = await Mentioned(saved);
         var settings = new
         {
-            place = $"{Me}:{Place}",
+            place = $"{Me}:{DraftPlace}",
             isEdit = Editing is not null,
             maxPosted = ThreadDecider.MaxBodyLength,
             maxSaved = IDraftsAndMarksGrain.MaxTextLength,
             maxFiles = Attachment.MaxPerPost,
             saved = new
             {
-                key,
+                key = currentKey,
                 revision = saved?.Revision ?? 0,
                 stance = (saved?.Stance ?? Stance.None).ToString(),
                 known = mentioned.Select(person => new[] { person.Name, person.Member.Value }),
@@ -151,7 +151,7 @@ public sealed partial class Composer : ScriptComponent
 
     private async Task<Draft?> ReadSavedDraft()
     {
-        var saved = await Drafts.Draft(Place) ?? NewDraftMentioningAddressee();
+        var saved = await Drafts.Draft(DraftPlace) ?? NewDraftMentioningAddressee();
         if (saved is null)
             return null;
 
@@ -161,7 +161,7 @@ public sealed partial class Composer : ScriptComponent
 
         // The page closed or the host stopped after the draft was posted, but before it was deleted.
         if (!IsPrerendering)
-            await Drafts.PutAway(Place, saved.Command);
+            await Drafts.Delete(DraftPlace, saved.Command);
         return null;
     }
 
@@ -220,7 +220,8 @@ public sealed partial class Composer : ScriptComponent
     {
         if (Addressee is not var (member, name))
             return null;
-        return new Draft(Place, Revision: 0, Command, TargetPostId, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
+        return new Draft(
+            DraftPlace, Revision: 0, DraftCommandId, TargetPostId, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
     }
 }
 

@@ -14,6 +14,8 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     private static readonly TimeSpan MinSignalInterval = TimeSpan.FromSeconds(2);
 
     private readonly SharedStream<TView, TEvent> shared;
+
+    /// <summary>Applies the slice's visibility rule to a snapshot, and gives the view and version that this reader may see.</summary>
     private readonly ReaderFilter<StreamSnapshot<TView, TEvent>, Seen<TView>> filter;
 
     /// <summary>The view before the visibility rule is applied. Refresh sets it together with View and Viewer.</summary>
@@ -41,7 +43,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         shared = topics.Join<TView, TEvent>(stream, this);
     }
 
-    /// <summary>The latest version that an API client may be sent for now. Later versions could let it count hidden ballots.</summary>
+    /// <summary>The latest version that an API client may be sent for now. A higher number would reveal hidden ballots.</summary>
     public long ApiVersionLimit
     {
         get
@@ -135,7 +137,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
     }
 
-    /// <summary>False for a hidden event. Otherwise a reader could count a hidden roll call's ballots by her page's updates.</summary>
+    /// <summary>False for an event that the reader may not see, or she could count a hidden vote's ballots by her page's updates.</summary>
     private protected override bool HasVisibleChange()
     {
         lock (Gate)
@@ -143,11 +145,13 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
             var snapshot = shared.Now;
             try
             {
-                var hasRenderedNoView = rendered.Version == 0;
-                if (hasRenderedNoView)
+                // A page that shows nothing, or is about to, is always refreshed.
+                var showsNothing = rendered.Version == 0;
+                if (showsNothing || CurrentViewer() is not { } viewer)
                     return true;
-                var viewer = CurrentViewer();
-                if (viewer is null || IsHiddenByGroup(viewer, snapshot.View))
+
+                var restrictingGroup = FollowRestrictingGroup(viewer, snapshot.View);
+                if (IsStreamKeptFrom(viewer, restrictingGroup))
                     return true;
 
                 var state = CurrentState();
@@ -196,30 +200,42 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     private void Refresh()
     {
         // The state is read before the snapshot, so that "live" never goes with a snapshot from before the stream was loaded.
-        var state = CurrentState();
+        var streamState = CurrentState();
         var snapshot = shared.Now;
         Viewer = CurrentViewer();
         unfiltered = snapshot.View;
 
-        var isHidden = Viewer is not null && IsHiddenByGroup(Viewer, snapshot.View);
-        var seen = isHidden ? default : filter.Apply(Viewer, snapshot);
-        View = seen.View;
-        Version = seen.Version;
+        var restrictingGroup = Viewer is null ? null : FollowRestrictingGroup(Viewer, snapshot.View);
+        if (Viewer is not null && IsStreamKeptFrom(Viewer, restrictingGroup))
+        {
+            // The reader sees nothing. The state is read again, since it is "loading" if the group's settings were only just asked for.
+            Show(view: null, version: 0, CurrentState());
+            return;
+        }
 
-        // IsHiddenByGroup may just have begun to load the group's privacy settings, which changes the state.
-        if (isHidden)
-            state = CurrentState();
-        Presence = View is null ? [] : shared.Presence.Current;
+        var seen = filter.Apply(Viewer, snapshot);
+        Show(seen.View, seen.Version, streamState);
+    }
+
+    private void Show(TView? view, long version, LiveState state)
+    {
+        View = view;
+        Version = version;
+        Presence = view is null ? [] : shared.Presence.Current;
         State = filter.HasFailed ? LiveState.Broken : state;
         UpdatePresence();
     }
 
-    private LiveState CurrentState() => WorstState(privacy?.View.State ?? LiveState.Live);
-
-    /// <summary>A group with hidden seats can hide its streams. The streams also stay hidden until its settings are loaded.</summary>
-    private bool IsHiddenByGroup(Viewer viewer, TView view)
+    /// <summary>The worst of three states: the stream's, the reader's account's, and that of the group's privacy settings.</summary>
+    private LiveState CurrentState()
     {
-        var restrictingGroup = FollowRestrictingGroup(viewer, view);
+        var privacyState = privacy?.View.State ?? LiveState.Live;
+        return WorstState(privacyState);
+    }
+
+    /// <summary>A group with a private roster can keep its streams from a reader. Until its settings load, it does.</summary>
+    private bool IsStreamKeptFrom(Viewer viewer, GroupId? restrictingGroup)
+    {
         if (restrictingGroup is not { } group)
             return false;
         if (privacy?.Now is not { } settings)

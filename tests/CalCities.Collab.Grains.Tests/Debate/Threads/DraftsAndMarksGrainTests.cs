@@ -52,9 +52,9 @@ public sealed class DraftsAndMarksGrainTests(GrainHost shared) : IClassFixture<G
     public async Task Only_the_draft_of_the_command_that_was_sent_is_put_away()
     {
         await Desk.Save(Of("bins", 1, "one"));
-        await Desk.PutAway("bins", new CommandId("another"));
+        await Desk.Delete("bins", new CommandId("another"));
         Assert.NotNull(await Desk.Draft("bins"));
-        await Desk.PutAway("bins", new CommandId("c-bins"));
+        await Desk.Delete("bins", new CommandId("c-bins"));
         Assert.Null(await Desk.Draft("bins"));
     }
 
