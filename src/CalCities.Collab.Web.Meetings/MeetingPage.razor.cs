@@ -68,12 +68,15 @@ public sealed partial class MeetingPage : LiveComponent
 
         watch = await Watch(id, present: true);
         UpdateModel();
-        if (IsOnlyWatching())
+        if (BelongsInGallery())
             Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
+
         if (watch.View is { Plan: { } plan } view)
+        {
             await FollowRosterAndNotes(id, plan.Group, view);
-        if (watch is { View.Plan.Group: var group, Viewer.Profile: var profile } && MeetingRights.MayManage(profile, group))
-            await FollowMeetingsAndElections(group);
+            if (watch.Viewer is { } viewer && MeetingRights.MayManage(viewer.Profile, plan.Group))
+                await FollowMeetingsAndElections(plan.Group);
+        }
 
         minutesWatches = [];
         foreach (var earlierMeeting in MinutesToApprove())
@@ -91,8 +94,8 @@ public sealed partial class MeetingPage : LiveComponent
         notes = null;
     }
 
-    /// <summary>Someone without a part in the meeting is sent to the gallery, unless she asked for this page.</summary>
-    private bool IsOnlyWatching()
+    /// <summary>The gallery is the spectators' page. A spectator belongs there, unless she asked for the full page.</summary>
+    private bool BelongsInGallery()
     {
         if (watch is not { View: { } view, Viewer: { } viewer })
             return false;
@@ -113,8 +116,8 @@ public sealed partial class MeetingPage : LiveComponent
 
     private async Task FollowMeetingsAndElections(GroupId group)
     {
-        meetings = await WatchIndex(
-            MeetingQueries.TopicOf(group), name: "later", cancel => Meetings.Of(group, cancel), visibility: MeetingList.For);
+        var topic = MeetingQueries.TopicOf(group);
+        meetings = await WatchIndex(topic, name: "meetings", cancel => Meetings.Of(group, cancel), visibility: MeetingList.For);
         elections = await WatchIndex(ElectionQueries.TopicOfAll, name: "unfinished", Elections.Unfinished, ShowToEveryone);
     }
 
@@ -159,15 +162,23 @@ public sealed partial class MeetingPage : LiveComponent
             StateHasChanged();
     }
 
+    private bool IsStillLoading()
+    {
+        if (watch is null)
+            return true;
+
+        var hasAnswered = watch.View is not null || watch.State == LiveState.Live;
+        var wasShownBefore = model!.Room is not null;
+        return !hasAnswered && !wasShownBefore;
+    }
+
     /// <summary>Passes the latest watched values to the model. Returns false if the page would look the same.</summary>
     private bool UpdateModel()
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
-            // There is nothing to show. Unless the meeting is still loading, it doesn't exist or is hidden from her.
-            var hasLoaded = watch is { View: not null } or { State: LiveState.Live };
-            var wasShown = watch is not null && model!.Room is not null;
-            isMissing = hasLoaded || wasShown;
+            // A meeting that has loaded but can't be shown either doesn't exist or is hidden from her.
+            isMissing = !IsStillLoading();
             return true;
         }
 

@@ -8,7 +8,7 @@ internal sealed class ThreadPresses(ICommandDispatcher dispatcher) : PressTarget
     protected override IAggregateId<ThreadCommand, ThreadEvent> IdWithKey(string key) => new ThreadId(key);
 
     protected override ThreadCommand? Accept(ThreadCommand command, PressKnowledge knew) =>
-        HasButton(command) ? command with { Knew = knew } : null;
+        HasButton(command) ? command with { KnownAtPress = knew } : null;
 
     private static bool HasButton(ThreadCommand command) => command
         is ThreadCommand.SetStance

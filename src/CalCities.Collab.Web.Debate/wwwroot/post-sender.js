@@ -12,7 +12,7 @@ import { isSetAside } from './waiting-posts.js';
 /**
  * The hub's answer to a press of Post (PostAnswer.cs).
  * @typedef {object} PostAnswer
- * @property {string} key The key that the draft has from now on.
+ * @property {string} key The key that the draft has from now on. The hub records at most one post for each key.
  * @property {string | null} refusal Null if the post was recorded.
  * @property {boolean} [isUnsure] True if the hub can't tell yet whether the post was recorded.
  * @property {boolean} [isWarning] True if the refusal is only a warning, which the next press confirms.
@@ -50,7 +50,8 @@ export class PostSender {
         const draft = isSetAside(post) ? post.draft : box.draft;
 
         // A press is stale if it is very old, or the writer has changed the text since. It must then not post anything.
-        const isStale = isLate(press) || post.revision !== draft.revision || !!post.isReplaced;
+        const hasTextChanged = post.revision !== draft.revision || !!post.isReplaced;
+        const isStale = isLate(press) || hasTextChanged;
         const request = isStale ? this.askIfPosted(post) : callWithDraft(box.composer, draft, 'Post', post.audience);
 
         /** @type {PostAnswer | null} */
@@ -61,10 +62,10 @@ export class PostSender {
             return false;
         }
 
-        // This is asked again, because the post may have been set aside during the call.
+        // Check again: the post may have been set aside during the call.
         if (isSetAside(post)) {
             if (!answer.refusal) return true;
-            this.blockQueue(post, answer.refusal, answer);
+            this.markRefused(post, answer.refusal, answer);
             return false;
         }
 
@@ -107,8 +108,11 @@ export class PostSender {
         box.view.say(`Not ${this.postedOrSaved} yet: the hub can’t be reached. ${advice}.`);
     }
 
-    /** @param {QueuedPost & { draft: Draft }} post @param {string} refusal @param {PostAnswer} answer */
-    blockQueue(post, refusal, answer) {
+    /**
+     * A refused post stays first in the queue, so that later posts wait until the writer deals with it.
+     * @param {QueuedPost & { draft: Draft }} post @param {string} refusal @param {PostAnswer} answer
+     */
+    markRefused(post, refusal, answer) {
         post.key = answer.key;
         post.refusal = refusal;
         post.draft = { ...post.draft, key: answer.key, asked: warningIn(answer) };
@@ -121,7 +125,7 @@ export class PostSender {
     showRefusalInBox(refusal, answer) {
         const { box } = this;
         if (answer.isWarning) box.draft = { ...box.draft, asked: refusal };
-        if (answer.key !== box.draft.key) box.changeDraft({ key: answer.key });
+        if (answer.key !== box.draft.key) box.reviseDraft({ key: answer.key });
         box.view.say(refusal);
     }
 
@@ -133,8 +137,12 @@ export class PostSender {
         // A file that was attached while the post was on its way stays for the next one.
         const filesAddedSince = box.draft.files.filter(file => !sent.files.includes(file));
         const hasTypedOn = box.draft.text !== post.text;
-        if (!hasTypedOn) box.clearAfterPost(nextKey);
-        if (hasTypedOn || filesAddedSince.length) box.changeDraft({ key: nextKey, files: filesAddedSince });
+        if (hasTypedOn) {
+            box.reviseDraft({ key: nextKey, files: filesAddedSince });
+        } else {
+            box.clearAfterPost(nextKey);
+            if (filesAddedSince.length) box.reviseDraft({ files: filesAddedSince });
+        }
 
         const note = `Your text is ${this.postedOrSaved} as you submitted it, without your later changes.`;
         box.view.say(hasChanged ? note : '');

@@ -137,7 +137,7 @@ export class WritingBox {
         // Typing clears the message, unless the text is still too long or its post is still waiting.
         const isWithinLimit = text.length <= this.settings.maxPosted;
         if (isWithinLimit && !this.waiting.postInBox) this.view.say('');
-        this.changeDraft({ text, stance });
+        this.reviseDraft({ text, stance });
         this.mentionList.scheduleSuggestions();
         if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalTyping();
     }
@@ -148,7 +148,7 @@ export class WritingBox {
     }
 
     /** Makes a new revision of the draft, and stores it. @param {Partial<Draft>} changes */
-    changeDraft(changes) {
+    reviseDraft(changes) {
         this.draft = { ...this.draft, ...changes, known: [...this.pickedPeople], revision: drafts.nextRevision(this.draft) };
         this.localCopy.write(this.draft);
 
@@ -170,7 +170,7 @@ export class WritingBox {
     /** Puts another draft into the box, and stores it. @param {import('./post-draft.js').DraftContent} content */
     replaceDraft(content) {
         this.loadDraft(content);
-        this.changeDraft({ text: content.text });
+        this.reviseDraft({ text: content.text });
     }
 
     /** Removes the draft from this browser, and stops saving it. */
@@ -185,7 +185,7 @@ export class WritingBox {
     replaceFile(hash, ...added) {
         this.syncDraftFromFields();
         const others = this.draft.files.filter(file => file.hash !== hash);
-        this.changeDraft({ files: [...others, ...added] });
+        this.reviseDraft({ files: [...others, ...added] });
     }
 
     /**
@@ -195,8 +195,8 @@ export class WritingBox {
     cite(citation) {
         // The citation is for the next post, so a post that still waits in the box makes way.
         if (citation) this.setAsideIfWaiting();
-        const replyTo = this.draft.citation?.replyTo;
-        this.changeDraft({ citation: citation ? { replyTo, ...citation } : null });
+        const earlierReplyTo = this.draft.citation?.replyTo;
+        this.reviseDraft({ citation: citation ? { replyTo: earlierReplyTo, ...citation } : null });
         this.view.focus();
     }
 
@@ -293,12 +293,15 @@ export class WritingBox {
 
         const { key } = this.draft;
         const postedText = await call(this.composer, 'TextPostedUnder', key).catch(() => null);
-        const hasMovedOn = key !== this.draft.key || !!this.waiting.postInBox;
-        if (!postedText || hasMovedOn) return;
+        if (!postedText) return;
+
+        // During the call, the writer may have started another draft or pressed Post.
+        if (key !== this.draft.key || this.waiting.postInBox) return;
 
         const { text, serverText } = this.view;
-        const hasUnpostedText = text !== serverText && !drafts.postBeginsWith(postedText, text);
-        if (hasUnpostedText) this.changeDraft({ key: drafts.newKey() });
+        const wasChangedHere = text !== serverText;
+        const isAllPosted = drafts.postBeginsWith(postedText, text);
+        if (wasChangedHere && !isAllPosted) this.reviseDraft({ key: drafts.newKey() });
         else this.clear(drafts.newKey());
     }
 

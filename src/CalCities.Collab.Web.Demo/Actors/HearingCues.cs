@@ -37,7 +37,7 @@ internal static class HearingCues
         };
     }
 
-    private static MomentKind StepAfter(BillHeard bill) => bill.Last?.Moment.Kind switch
+    private static MomentKind StepAfter(BillHeard bill) => bill.LastReport?.Moment.Kind switch
     {
         null => MomentKind.ItemUp,
         MomentKind.ItemUp => MomentKind.AuthorPresents,

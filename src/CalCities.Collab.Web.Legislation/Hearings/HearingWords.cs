@@ -22,12 +22,12 @@ public static class HearingWords
             return outcome.WithCertainty();
         if (OpenRoll.Of(heard) is { IsOnCall: true } roll)
             return $"On call {Tally(roll.Ayes, roll.Noes)}{(roll.IsConfirmed ? "" : " (reported, not confirmed)")}";
-        return heard.Last is { } last ? Of(last) : "";
+        return heard.LastReport is { } last ? Of(last) : "";
     }
 
     /// <summary>Its outcome, unless the committee has taken it up again since.</summary>
     public static HearingOutcome? ResultOf(BillHeard heard) =>
-        heard.IsOfficial || heard.IsDone || heard.Last?.Entry == heard.Round ? heard.Outcome : null;
+        heard.IsOfficial || heard.IsDone || heard.LastReport?.Entry == heard.Round ? heard.Outcome : null;
 
     /// <summary>What became of a hearing; empty while it stands.</summary>
     public static string Of(HearingStatus standing, DateOnly? movedTo) => standing switch

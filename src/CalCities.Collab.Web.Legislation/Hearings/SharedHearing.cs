@@ -16,7 +16,7 @@ internal sealed class SharedHearing
         UpNow = view.UpNow;
         Done =
         [
-            .. view.Bills.Where(heard => heard.Last is not null && heard != UpNow).OrderByDescending(heard => heard.Last!.Entry)
+            .. view.Bills.Where(heard => heard.LastReport is not null && heard != UpNow).OrderByDescending(heard => heard.LastReport!.Entry)
                 .Take(MaxDone).Select(heard => (heard, HearingWords.LastOf(heard))),
         ];
     }

@@ -12,9 +12,9 @@ internal sealed class MeetingPresses(ICommandDispatcher dispatcher) : PressTarge
 
     protected override MeetingCommand? Accept(MeetingCommand command, PressKnowledge knew) => command switch
     {
-        MeetingCommand.Cast ballot => ballot with { Knew = knew, IsOwn = true },
+        MeetingCommand.Cast ballot => ballot with { KnownAtPress = knew, IsOwn = true },
         MeetingCommand.Object objection => objection with { IsOwn = true },
-        MeetingCommand.EnterBallot entry => entry with { Knew = knew },
+        MeetingCommand.EnterBallot entry => entry with { KnownAtPress = knew },
         MeetingCommand.TakeOutBallot or MeetingCommand.CallAgain or MeetingCommand.MarkSilent or MeetingCommand.TakeBackSilence => command,
         _ => null,
     };

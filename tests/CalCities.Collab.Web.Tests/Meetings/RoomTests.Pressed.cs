@@ -173,8 +173,8 @@ public sealed partial class RoomTests
     /// <summary>Without what the page knew when it was pressed.</summary>
     private static MeetingCommand Bare(MeetingCommand command) => command switch
     {
-        MeetingCommand.Cast ballot => ballot with { On = null, Knew = null },
-        MeetingCommand.EnterBallot entry => entry with { On = null, Knew = null },
+        MeetingCommand.Cast ballot => ballot with { On = null, KnownAtPress = null },
+        MeetingCommand.EnterBallot entry => entry with { On = null, KnownAtPress = null },
         _ => command with { On = null },
     };
 }

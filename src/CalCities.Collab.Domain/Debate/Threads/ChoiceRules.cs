@@ -13,7 +13,7 @@ internal static class ChoiceRules
             return accepted;
         if (accepted.Events.IsEmpty)
             return new ThreadEvent.ChoiceRepeated(subject);
-        return HistoryOf(book, KeyOf(by.Member, subject)).IsInDoubt(command.Knew, by) ? ThreadRefusals.ChoiceStands : accepted;
+        return HistoryOf(book, KeyOf(by.Member, subject)).IsInDoubt(command.KnownAtPress, by) ? ThreadRefusals.ChoiceStands : accepted;
     }
 
     public static ThreadBook RememberChoice(ThreadBook book, Recorded<ThreadEvent> recorded)

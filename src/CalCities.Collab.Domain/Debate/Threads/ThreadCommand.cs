@@ -11,7 +11,7 @@ public closed record ThreadCommand : ICommand
 {
     /// <summary>Set by the hub for a press in a browser, which may arrive after a later one (<see cref="ChoiceRules"/>).</summary>
     [JsonIgnore]
-    public PressKnowledge? Knew { get; init; }
+    public PressKnowledge? KnownAtPress { get; init; }
 
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {

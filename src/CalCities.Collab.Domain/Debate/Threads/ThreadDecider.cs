@@ -62,8 +62,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         }
 
         // A press in a browser can arrive after a later press, and must not undo the later one.
-        // Knew is what the sender's page knew at the time of the press. Other commands don't have it.
-        var isPress = command.Knew is not null;
+        // Only commands that were queued in a browser say what their page knew.
+        var isPress = command.KnownAtPress is not null;
         if (isPress && state is not DiscussionThread.Unopened)
             return ChoiceRules.RefuseIfSuperseded(BookOf(state), command, by, decision);
         return decision;

@@ -3,91 +3,123 @@ using CalCities.Collab.Bills;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>
-/// A bill of a hearing: what each source said of its being heard (null: nothing), the reports from the room in their order, and the
-/// Legislature's own record.
-/// </summary>
+/// <summary>One bill on a hearing's agenda. Three sources can say whether it will be heard. Each status is null until then.</summary>
+/// <param name="Item">The bill's place on the agenda, if it is known.</param>
+/// <param name="ScheduleStatus">The status in the Legislature's table of hearings.</param>
+/// <param name="HistoryStatus">The status in the bill's history.</param>
+/// <param name="StaffStatus">The status that league staff entered.</param>
+/// <param name="Entries">The reports from the room, oldest first.</param>
+/// <param name="Record">The Legislature's own record of the result.</param>
 public sealed record BillHeard(
-    BillId Bill, string Number, int? Item, HearingStatus? ByExtract, HearingStatus? ByHistory, HearingStatus? ByStaff,
+    BillId Bill, string Number, int? Item, HearingStatus? ScheduleStatus, HearingStatus? HistoryStatus, HearingStatus? StaffStatus,
     DateOnly? MovedTo, ImmutableArray<HearingEntry> Entries, OfficialRecord? Record)
 {
-    /// <summary>It is off because the whole hearing is, and on again with it.</summary>
+    /// <summary>True if the bill is canceled only because the whole hearing is. Restoring the hearing then restores the bill.</summary>
     public bool WasCancelledWithHearing { get; init; }
 
     /// <summary>Null while there is no result.</summary>
     public HearingOutcome? Outcome { get; init; }
 
-    public ToldOutcome? Told { get; init; }
+    /// <summary>The outcome that the bill's followers were last notified of.</summary>
+    public ToldOutcome? LastNotified { get; init; }
 
-    /// <summary>The members' votes as reporters have entered them.</summary>
+    /// <summary>The legislators' votes as reporters have entered them.</summary>
     public ImmutableArray<RollMark> Marks { get; init; } = [];
 
-    /// <summary>
-    /// Staff know best, until the Legislature calls off anew what they said is set. A hearing that the history calls off is often still in
-    /// the table (docs/domain/legislature.md). Otherwise the table is right, where the bill ever stood in it, and then what was said last.
-    /// </summary>
-    public HearingStatus Standing => this switch
+    /// <summary>The bill's status, with the three sources taken together.</summary>
+    public HearingStatus Standing
     {
-        // Whatever the lists say, a bill that was voted on was heard.
-        { Record.RollCalls.IsEmpty: false } => HearingStatus.Set,
-        { ByStaff: { } staff } => staff,
-        { ByHistory: HearingStatus.Postponed or HearingStatus.Cancelled } => ByHistory.Value,
-        _ => ByExtract ?? ByHistory ?? HearingStatus.Set,
-    };
+        get
+        {
+            var wasVotedOn = Record is { RollCalls.IsEmpty: false };
+            if (wasVotedOn)
+                return HearingStatus.Set;
+            if (StaffStatus is { } enteredByStaff)
+                return enteredByStaff;
 
-    /// <summary>What happened last, without what was taken back.</summary>
-    public HearingEntry? Last => Entries.LastOrDefault(entry => entry.StruckBy is null);
+            // The table often still lists a hearing that the history has called off (docs/domain/legislature.md).
+            if (HistoryStatus is HearingStatus.Postponed or HearingStatus.Cancelled)
+                return HistoryStatus.Value;
+            return ScheduleStatus ?? HistoryStatus ?? HearingStatus.Set;
+        }
+    }
 
-    /// <summary>The report with which it came up: the last that says so, otherwise its first. A result may be reported late.</summary>
-    public int? CameUp => (LastOf(kind => kind is MomentKind.ItemUp or MomentKind.ReconsiderationGranted)
-        ?? Entries.FirstOrDefault(entry => entry.StruckBy is null && !Ends(entry.Moment.Kind)))?.Entry;
+    /// <summary>The latest report that was not taken back.</summary>
+    public HearingEntry? LastReport => Entries.LastOrDefault(entry => entry.StruckBy is null);
 
-    /// <summary>Tells the day's roll calls apart: 0 for the first, and then the report that reconsideration was granted.</summary>
+    /// <summary>The number of the report with which the bill last came up. Null if it hasn't come up.</summary>
+    public int? OpeningEntry
+    {
+        get
+        {
+            var opening = LastOf(kind => kind is MomentKind.ItemUp or MomentKind.ReconsiderationGranted);
+
+            // A result doesn't count as the bill coming up, because results are sometimes reported late.
+            opening ??= Entries.FirstOrDefault(entry => entry.StruckBy is null && !Ends(entry.Moment.Kind));
+            return opening?.Entry;
+        }
+    }
+
+    /// <summary>Identifies the current roll call: 0 for the first, or else the number of the report that granted reconsideration.</summary>
     public int Round => LastOf(kind => kind == MomentKind.ReconsiderationGranted)?.Entry ?? 0;
 
-    /// <summary>Nothing more is to come on this day.</summary>
-    public bool IsDone => Last is { } last && Ends(last.Moment.Kind);
+    /// <summary>True if the latest report is a result.</summary>
+    public bool IsDone => LastReport is { } last && Ends(last.Moment.Kind);
 
     public bool IsOfficial => Outcome?.Certainty == Certainty.Official;
 
-    public bool NeedsNoConfirming => IsOfficial || this is { IsDone: true, Last.IsConfirmed: true };
+    public bool NeedsNoConfirming => IsOfficial || this is { IsDone: true, LastReport.IsConfirmed: true };
 
-    /// <summary>The hearing doesn't wait for it. Reconsideration is usually used on a later day.</summary>
-    public bool IsFinished() => IsDone || IsOfficial || Last?.Moment.Kind == MomentKind.ReconsiderationGranted;
+    /// <summary>True if the hearing need not wait for this bill. A reconsideration usually takes place on a later day.</summary>
+    public bool IsFinished() => IsDone || IsOfficial || LastReport?.Moment.Kind == MomentKind.ReconsiderationGranted;
 
-    /// <summary>Its result came as totals, and another reporter may still add the names.</summary>
+    /// <summary>True if the result was reported as totals only, so that another reporter may still add the names.</summary>
     public bool LacksNames() =>
-        !IsOfficial && Last is { Moment: { Kind: MomentKind.Passed or MomentKind.Failed, Ayes: not null }, Votes: [] };
+        !IsOfficial && LastReport is { Moment: { Kind: MomentKind.Passed or MomentKind.Failed, Ayes: not null }, Votes: [] };
 
-    /// <summary>Whether this is a result.</summary>
+    /// <summary>True if a report of this kind is a result.</summary>
     public static bool Ends(MomentKind kind) => kind is MomentKind.Passed or MomentKind.Failed or MomentKind.TestimonyOnly
         or MomentKind.PulledByAuthor or MomentKind.Held or MomentKind.OnSuspense or MomentKind.TwoYearBill;
 
-    /// <summary>The outcome without the reports that staff haven't confirmed. Notices and papers tell only this.</summary>
-    public HearingOutcome? Settled() =>
-        Outcomes.Of(Entries.Where(entry => entry.IsConfirmed), Record) is { } outcome && outcome.IsSettled() ? outcome : null;
-
-    /// <summary>The room's result, where the Legislature's contradicts it.</summary>
-    public HearingOutcome? Overruled() => IsOfficial && Outcomes.Of(Entries, null) is { } room && Outcome!.Contradicts(room) ? room : null;
-
-    internal static BillHeard New(BillId bill, string number) => new(bill, number, null, null, null, null, null, [], null);
-
-    /// <summary>A bill that was recorded as canceled though its sources say otherwise is off with the whole hearing.</summary>
-    internal BillHeard WithRecordedCancellation(HearingStatus now) =>
-        now == HearingStatus.Cancelled && Standing != now ? this with { ByStaff = now } : this;
-
-    internal BillHeard ListedBy(ListSource source, ListedBill told) => (source switch
+    /// <summary>The outcome without the reports that staff haven't confirmed. Notices and papers use only this outcome.</summary>
+    public HearingOutcome? Settled()
     {
-        ListSource.Extract => this with { ByExtract = told.Says, ByStaff = StaffAfter(ByExtract, told.Says) },
-        ListSource.History => this with { ByHistory = told.Says, ByStaff = StaffAfter(ByHistory, told.Says) },
-        _ => this with { ByStaff = told.Says },
-    }) with
-    { Item = told.Item ?? Item, MovedTo = told.MovedTo ?? MovedTo };
+        var confirmed = Entries.Where(entry => entry.IsConfirmed);
+        var outcome = Outcomes.Of(confirmed, Record);
+        return outcome is not null && outcome.IsSettled() ? outcome : null;
+    }
+
+    /// <summary>The result that was reported from the room, if the Legislature's record contradicts it.</summary>
+    public HearingOutcome? Overruled()
+    {
+        if (!IsOfficial)
+            return null;
+
+        var reported = Outcomes.Of(Entries, null);
+        return reported is not null && Outcome!.Contradicts(reported) ? reported : null;
+    }
+
+    internal static BillHeard New(BillId bill, string number) =>
+        new(bill, number, Item: null, ScheduleStatus: null, HistoryStatus: null, StaffStatus: null,
+            MovedTo: null, Entries: [], Record: null);
+
+    /// <summary>The bill after one source has given its status.</summary>
+    internal BillHeard ListedBy(ListSource source, ListedBill listed)
+    {
+        var status = listed.Says;
+        var placed = this with { Item = listed.Item ?? Item, MovedTo = listed.MovedTo ?? MovedTo };
+        return source switch
+        {
+            ListSource.Extract => placed with { ScheduleStatus = status, StaffStatus = StaffStatusAfter(ScheduleStatus, status) },
+            ListSource.History => placed with { HistoryStatus = status, StaffStatus = StaffStatusAfter(HistoryStatus, status) },
+            _ => placed with { StaffStatus = status },
+        };
+    }
 
     internal BillHeard WithEntry(int entry, Func<HearingEntry, HearingEntry> change) =>
         this with { Entries = [.. Entries.Select(known => known.Entry == entry ? change(known) : known)] };
 
-    /// <summary>A roll call that was stored singly has no id. It was stored again when its motion became known.</summary>
+    /// <summary>Adds a roll call from an old log. It has no id, and was stored a second time once its motion became known.</summary>
     internal BillHeard WithRoll(HearingId hearing, OfficialRoll roll)
     {
         var record = Record ?? OfficialRecord.Empty(hearing);
@@ -98,17 +130,23 @@ public sealed record BillHeard(
     private HearingEntry? LastOf(Func<MomentKind, bool> isWanted) =>
         Entries.LastOrDefault(entry => entry.StruckBy is null && isWanted(entry.Moment.Kind));
 
-    /// <summary>Staff's word that it is set was about what the Legislature had said before, so it ends when that changes.</summary>
-    private HearingStatus? StaffAfter(HearingStatus? before, HearingStatus now) =>
-        ByStaff == HearingStatus.Set && now != HearingStatus.Set && now != before ? null : ByStaff;
+    /// <summary>If staff said that the bill will be heard, and the Legislature then calls it off, staff's status is outdated.</summary>
+    private HearingStatus? StaffStatusAfter(HearingStatus? legislatureBefore, HearingStatus legislatureNow)
+    {
+        var isNewlyCalledOff = legislatureNow != HearingStatus.Set && legislatureNow != legislatureBefore;
+        return StaffStatus == HearingStatus.Set && isNewlyCalledOff ? null : StaffStatus;
+    }
 }
 
-/// <summary>A report from the room. Who: null for a program; StruckBy: who took it back.</summary>
+/// <summary>A report from the room.</summary>
+/// <param name="Entry">The report's number within its hearing.</param>
+/// <param name="Who">The reporter, or null if a program made the report.</param>
+/// <param name="StruckBy">Who took the report back, if anyone did.</param>
 public sealed record HearingEntry(int Entry, Moment Moment, DateTimeOffset At, MemberId? Who, Byline By, bool IsConfirmed, Byline? StruckBy)
 {
     /// <inheritdoc cref="HearingEvent.Reported.Seats"/>
     public int? Seats { get; init; }
 
-    /// <summary>Empty where only totals were reported.</summary>
+    /// <summary>Empty if only totals were reported.</summary>
     public ImmutableArray<MemberVote> Votes { get; init; } = [];
 }

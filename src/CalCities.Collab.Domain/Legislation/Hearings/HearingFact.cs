@@ -7,7 +7,10 @@ public sealed record HearingFact(TimeOnly? Clock, ImmutableArray<HearingDecision
 {
     internal static HearingFact Of(HearingView view) => new(
         view.When.Min(sitting => HearingClock.In(sitting.Time)),
-        [.. view.Bills.Select(bill => HearingDecision.Of(bill.Bill, bill.Told?.Outcome, ReportedAt(bill))).OfType<HearingDecision>()]);
+        [.. view.Bills.Select(DecisionOn).OfType<HearingDecision>()]);
+
+    private static HearingDecision? DecisionOn(BillHeard bill) =>
+        HearingDecision.Of(bill.Bill, bill.LastNotified?.Outcome, ReportedAt(bill));
 
     private static DateTimeOffset? ReportedAt(BillHeard bill) =>
         bill.Entries.LastOrDefault(entry => entry is { IsConfirmed: true, StruckBy: null } && BillHeard.Ends(entry.Moment.Kind))?.At;

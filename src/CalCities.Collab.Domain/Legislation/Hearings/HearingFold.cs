@@ -8,9 +8,9 @@ internal static class HearingFold
     public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
     {
         HearingEvent.Announced e => view with { Committee = HearingView.FirstNonEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
+        HearingEvent.Arranged e => view with { StaffArrangement = e.Words },
 
-        // Arranged holds the arrangements that staff entered. Rearranged only announces that the hour or the room has changed.
-        HearingEvent.Arranged e => view with { ByStaff = e.Words },
+        // Rearranged only triggers notices. The new time or room is in the event that was recorded with it.
         HearingEvent.Rearranged => view,
 
         HearingEvent.Listed e => Listed(view, e),
@@ -24,10 +24,15 @@ internal static class HearingFold
         HearingEvent.VideoSet e => view with { Video = e.Address },
         HearingEvent.ReporterAdded e => view with { Reporters = view.Reporters.Add(new HearingReporter(e.Member, e.By)) },
         HearingEvent.ReporterRemoved e => view with { Reporters = view.Reporters.RemoveAll(one => one.Member == e.Member) },
-        HearingEvent.LetterReminderSet e =>
-            view with { Reminder = new LetterReminder(e.Due, SentFor: [], WasEverSent: view.Reminder is { WasEverSent: true }) },
+        HearingEvent.LetterReminderSet e => LetterReminderSet(view, e),
         HearingEvent.LettersDueSoon e => view with { Reminder = LetterReminder.After(view.Reminder, e) },
     };
+
+    private static HearingView LetterReminderSet(HearingView view, HearingEvent.LetterReminderSet e)
+    {
+        var wasEverSent = view.Reminder is { WasEverSent: true };
+        return view with { Reminder = new LetterReminder(e.Due, SentFor: [], wasEverSent) };
+    }
 
     private static HearingView Listed(HearingView view, HearingEvent.Listed e)
     {
@@ -41,25 +46,24 @@ internal static class HearingFold
         var before = FindOrCreate(view, listed.Bill, listed.Number);
         var after = before.ListedBy(source, listed);
 
-        // A bill's status comes from three sources: the Legislature's schedule, the bill's history and staff. The event also stores
-        // the status that resulted. If that is "canceled" although no source says so, it is kept as staff's status.
-        var resultingStatus = listed.Now;
-        after = after.WithRecordedCancellation(resultingStatus);
+        // A bill that is added to a canceled hearing is recorded as canceled too, whatever its source says.
+        var recordedStatus = listed.Now;
+        if (recordedStatus == HearingStatus.Cancelled && after.Standing != HearingStatus.Cancelled)
+            after = after with { StaffStatus = HearingStatus.Cancelled };
 
-        var isStaffStatusUnchanged = after.ByStaff == before.ByStaff;
+        var isStaffStatusUnchanged = after.StaffStatus == before.StaffStatus;
         if (isStaffStatusUnchanged)
             return after;
 
         // This is remembered so that restoring a canceled hearing also restores the bills that were canceled with it.
-        return after with { WasCancelledWithHearing = view.IsCancelled && after.ByStaff == HearingStatus.Cancelled };
+        var isCancelledWithHearing = view.IsCancelled && after.StaffStatus == HearingStatus.Cancelled;
+        return after with { WasCancelledWithHearing = isCancelledWithHearing };
     }
 
     private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
     {
         var bill = e.Mark.ApplyTo(view.Find(e.Bill)!);
-
-        // Calling is the bill whose roll is being called. The next report clears it.
-        return WithBill(view, bill) with { Calling = e.Bill, MarkCount = view.MarkCount + 1 };
+        return WithBill(view, bill) with { BillInRollCall = e.Bill, MarkCount = view.MarkCount + 1 };
     }
 
     private static HearingView Reported(HearingView view, HearingEvent.Reported e, Recorded<HearingEvent> recorded)
@@ -71,7 +75,7 @@ internal static class HearingFold
         };
         var before = view.Find(e.Bill)!;
         var after = before with { Entries = before.Entries.Add(entry) };
-        return WithNewOutcome(view, after, recorded) with { LastEntry = e.Entry, Calling = null };
+        return WithNewOutcome(view, after, recorded) with { LastEntry = e.Entry, BillInRollCall = null };
     }
 
     private static HearingView ResultsReported(HearingView view, HearingEvent.ResultsReported e, Recorded<HearingEvent> recorded)
@@ -119,10 +123,12 @@ internal static class HearingFold
     {
         var outcome = Outcomes.Of(bill.Entries, bill.Record);
 
-        // Told is the outcome that the bill's followers were last notified of, so it is worked out before the new outcome is set.
-        // RollCalled is only in old logs and sent no notices, so it leaves Told alone.
-        var told = recorded.Event is HearingEvent.RollCalled ? bill.Told : ToldOutcome.After(bill, recorded.Version);
-        return WithBill(view, bill with { Outcome = outcome, Told = told });
+        // RollCalled events are only in old logs, and followers were never notified of them.
+        if (recorded.Event is HearingEvent.RollCalled)
+            return WithBill(view, bill with { Outcome = outcome });
+
+        var notified = ToldOutcome.After(bill, recorded.Version);
+        return WithBill(view, bill with { Outcome = outcome, LastNotified = notified });
     }
 
     private static HearingView WithBill(HearingView view, BillHeard bill)

@@ -55,12 +55,12 @@ internal static class HearingListRules
 
     /// <summary>A bill that is set for a canceled hearing is canceled too, unless staff said otherwise of that bill.</summary>
     private static HearingStatus StatusOf(BillHeard bill, HearingView state) =>
-        state.IsCancelled && bill is { Standing: HearingStatus.Set, ByStaff: null } ? HearingStatus.Cancelled : bill.Standing;
+        state.IsCancelled && bill is { Standing: HearingStatus.Set, StaffStatus: null } ? HearingStatus.Cancelled : bill.Standing;
 
     /// <summary>The day that staff had moved the bill to, if they now take it back or the Legislature names another.</summary>
     private static DateOnly? WithdrawnDay(BillHeard? before, ListSource source, SeenBill bill)
     {
-        if (before is not { ByStaff: HearingStatus.Moved })
+        if (before is not { StaffStatus: HearingStatus.Moved })
             return null;
         if (source != ListSource.Staff && bill.MovedTo is null)
             return null;

@@ -28,7 +28,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
     {
         var (hearing, subject) = (new HearingId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
-        var decided = view.Bills.Where(bill => bill.Told is { Outcome: not null } told && told.Version == recorded.Version);
+        var decided = view.Bills.Where(bill => bill.LastNotified is { Outcome: not null } told && told.Version == recorded.Version);
         IEnumerable<NoticeAction> actions = recorded.Event switch
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. NotifyNext(hearing, view, e)],
@@ -94,7 +94,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var bill = view.Find(e.Bill)!;
         if (bill.Entries.Count(entry => entry.StruckBy is null) == 1)
             yield return new Retract(SubjectOf(e.Bill), NextKey(hearing));
-        if (bill.CameUp != e.Entry || view.Waiting().FirstOrDefault() is not { } next)
+        if (bill.OpeningEntry != e.Entry || view.Waiting().FirstOrDefault() is not { } next)
             yield break;
         var sentence = $"{next.Number} is next at the {TitleOf(hearing, view)}.";
         var notice = new Notice(Next, SubjectOf(next.Bill), next.Number, sentence, $"/hearings/{hearing}")
@@ -106,7 +106,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     }
 
     /// <summary>The bill had not come up after all, so the one after it was not next.</summary>
-    private static IEnumerable<NoticeAction> UndoNext(HearingId hearing, HearingView view, BillHeard bill) => bill.Last is null
+    private static IEnumerable<NoticeAction> UndoNext(HearingId hearing, HearingView view, BillHeard bill) => bill.LastReport is null
         ? view.Waiting().SkipWhile(one => one != bill).Skip(1).Take(1).Select(after => new Retract(SubjectOf(after.Bill), NextKey(hearing)))
         : [];
 
@@ -117,7 +117,8 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         bill.NeedsNoConfirming ? [new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill))] : [];
 
     /// <summary>A result that comes without the bill's having been up also ends its being next.</summary>
-    private static NoticeAction[] Settle(HearingId hearing, HearingView view, BillId bill) => view.Bills.Any(one => one.CameUp is not null)
+    private static NoticeAction[] Settle(HearingId hearing, HearingView view, BillId bill) =>
+        view.Bills.Any(one => one.OpeningEntry is not null)
         ? [.. StopAsking(hearing, view.Find(bill)!), new Retract(SubjectOf(bill), NextKey(hearing))]
         : StopAsking(hearing, view.Find(bill)!);
 

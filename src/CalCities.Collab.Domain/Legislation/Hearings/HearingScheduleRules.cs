@@ -27,14 +27,14 @@ internal static class HearingScheduleRules
         var clean = typed with { Time = PlainText.Line(typed.Time), Room = PlainText.Line(typed.Room), Note = PlainText.Line(typed.Note) };
         if (IsTooLong(clean) || AreLettersDueAfter(clean, hearing))
             return HearingRefusals.BadWords;
-        if (clean.Time != state.ByStaff?.Time && HearingClock.IsUnclear(clean.Time))
+        if (clean.Time != state.StaffArrangement?.Time && HearingClock.IsUnclear(clean.Time))
             return HearingRefusals.UnclearTime;
-        if (clean == state.ByStaff)
+        if (clean == state.StaffArrangement)
             return Decision<HearingEvent>.Accept();
-        if (Edits.WouldOverwrite(c.Replaces, state.ByStaff?.InWords() ?? "", clean.InWords()))
+        if (Edits.WouldOverwrite(c.Replaces, state.StaffArrangement?.InWords() ?? "", clean.InWords()))
             return Edits.SavedMeanwhile;
         List<HearingEvent> events = [new HearingEvent.Arranged(clean, by)];
-        if (ChangeOfTimeOrRoom(state, state with { ByStaff = clean }) is { } change)
+        if (ChangeOfTimeOrRoom(state, state with { StaffArrangement = clean }) is { } change)
             events.Add(change);
         if (clean.IsCancelled && !state.IsCancelled)
             events.AddRange(HearingListRules.CancelAll(state, by).Events);

@@ -4,14 +4,14 @@ namespace CalCities.Collab.Hearings;
 
 /// <summary>A hearing, as both its rules and its pages need it.</summary>
 /// <param name="Committee">The committee's name; empty where only its code is known.</param>
-/// <param name="ByStaff">Staff's corrections to the Legislature's schedule, if any.</param>
+/// <param name="StaffArrangement">Staff's corrections to the Legislature's schedule, if any.</param>
 /// <param name="Bills">The hearing's bills in file order, which is the order of the Legislature's agenda.</param>
 /// <param name="LastEntry">The number of the latest report from the room, or 0 before the first report.</param>
 public sealed record HearingView(
-    string Committee, ImmutableArray<Sitting> Sittings, Arrangement? ByStaff, ImmutableArray<BillHeard> Bills, int LastEntry)
+    string Committee, ImmutableArray<Sitting> Sittings, Arrangement? StaffArrangement, ImmutableArray<BillHeard> Bills, int LastEntry)
     : IView<HearingView, HearingEvent>
 {
-    public static HearingView Nothing { get; } = new(Committee: "", Sittings: [], ByStaff: null, Bills: [], LastEntry: 0);
+    public static HearingView Nothing { get; } = new(Committee: "", Sittings: [], StaffArrangement: null, Bills: [], LastEntry: 0);
 
     /// <summary>Null until a reminder of the letter deadline is set or sent.</summary>
     public LetterReminder? Reminder { get; init; }
@@ -22,8 +22,8 @@ public sealed record HearingView(
     /// <summary>The link to the hearing's video stream; empty until staff enter a link.</summary>
     public string Video { get; init; } = "";
 
-    /// <summary>The bill whose roll is being called: a legislator's vote on this bill was entered since the last report.</summary>
-    public BillId? Calling { get; init; }
+    /// <summary>The bill on which a legislator's vote was entered last. The next report clears it.</summary>
+    public BillId? BillInRollCall { get; init; }
 
     /// <summary>How many times reporters have entered roll call votes. HearingDecider.MaxMarks limits this count.</summary>
     public int MarkCount { get; init; }
@@ -33,20 +33,20 @@ public sealed record HearingView(
     {
         get
         {
-            if (ByStaff is null or { Time.Length: 0, Room.Length: 0, Note.Length: 0 })
+            if (StaffArrangement is null or { Time.Length: 0, Room.Length: 0, Note.Length: 0 })
                 return Sittings;
             if (Sittings.IsEmpty)
-                return [new Sitting(ByStaff.Time, ByStaff.Room, ByStaff.Note)];
+                return [new Sitting(StaffArrangement.Time, StaffArrangement.Room, StaffArrangement.Note)];
 
             var first = Sittings[0];
-            var time = FirstNonEmpty(ByStaff.Time, first.Time);
-            var room = FirstNonEmpty(ByStaff.Room, first.Room);
-            var note = FirstNonEmpty(ByStaff.Note, first.Note);
+            var time = FirstNonEmpty(StaffArrangement.Time, first.Time);
+            var room = FirstNonEmpty(StaffArrangement.Room, first.Room);
+            var note = FirstNonEmpty(StaffArrangement.Note, first.Note);
             return Sittings.SetItem(0, new Sitting(time, room, note));
         }
     }
 
-    public bool IsCancelled => ByStaff is { IsCancelled: true };
+    public bool IsCancelled => StaffArrangement is { IsCancelled: true };
 
     /// <summary>
     /// The bill that the committee is on now. It is the first of these that has no result yet: the bill whose roll is being called,
@@ -56,23 +56,27 @@ public sealed record HearingView(
     {
         get
         {
-            var beingCalled = Calling is { } called ? Find(called) : null;
-            var lastToComeUp = Bills.MaxBy(bill => bill.CameUp);
-            var lastReportedOn = Bills.MaxBy(bill => bill.Last?.Entry);
+            var beingCalled = BillInRollCall is { } called ? Find(called) : null;
+            var lastToComeUp = Bills.MaxBy(bill => bill.OpeningEntry);
+            var lastReportedOn = Bills.MaxBy(bill => bill.LastReport?.Entry);
             BillHeard?[] candidates = [beingCalled, lastToComeUp, lastReportedOn];
-            return candidates.FirstOrDefault(bill => bill is { Last: not null, IsDone: false, IsOfficial: false });
+            return candidates.FirstOrDefault(IsUnderWay);
         }
     }
 
     /// <summary>The bills that have not come up, in file order from the last one that did. Bills that were passed over are last.</summary>
     public IEnumerable<BillHeard> Waiting()
     {
-        var lastToComeUp = Bills.Where(bill => bill.CameUp is not null).MaxBy(bill => bill.CameUp);
+        var lastToComeUp = Bills.Where(bill => bill.OpeningEntry is not null).MaxBy(bill => bill.OpeningEntry);
         var placeInFile = lastToComeUp is null ? 0 : Bills.IndexOf(lastToComeUp);
         var ahead = Bills.Skip(placeInFile);
         var passedOver = Bills.Take(placeInFile);
-        return ahead.Concat(passedOver).Where(bill => bill is { Standing: HearingStatus.Set, Last: null, IsOfficial: false });
+        return ahead.Concat(passedOver).Where(IsStillToBeHeard);
     }
+
+    private static bool IsUnderWay(BillHeard? bill) => bill is { LastReport: not null, IsDone: false, IsOfficial: false };
+
+    private static bool IsStillToBeHeard(BillHeard bill) => bill is { Standing: HearingStatus.Set, LastReport: null, IsOfficial: false };
 
     /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles earlier reports.</summary>
     public IEnumerable<(BillHeard Bill, HearingEntry Entry)> Unconfirmed() =>
@@ -86,8 +90,14 @@ public sealed record HearingView(
     public BillHeard? Find(BillId bill) => Bills.FirstOrDefault(heard => heard.Bill == bill);
 
     /// <summary>What staff last entered for a bill, in words; empty if they entered nothing.</summary>
-    public string StaffEntryOn(BillId bill) =>
-        Find(bill) is { ByStaff: { } status } heard ? new SeenBill(bill, heard.Item, status, heard.MovedTo).InWords() : "";
+    public string StaffEntryOn(BillId bill)
+    {
+        if (Find(bill) is not { StaffStatus: { } status } heard)
+            return "";
+
+        var entry = new SeenBill(bill, heard.Item, status, heard.MovedTo);
+        return entry.InWords();
+    }
 
     /// <summary>The bill that the report with this number is about.</summary>
     public BillHeard BillOf(int entry) => Bills.First(bill => bill.Entries.Any(report => report.Entry == entry));
@@ -106,7 +116,7 @@ public sealed record HearingView(
 
     /// <summary>The deadline for letters is the one that staff set for this hearing, or else follows the committee's rule.</summary>
     public DateTimeOffset LettersDue(HearingId hearing, LetterRules rules) =>
-        ByStaff?.LettersDue ?? rules.Of(hearing.Committee).DueFor(hearing.Day);
+        StaffArrangement?.LettersDue ?? rules.Of(hearing.Committee).DueFor(hearing.Day);
 
     public static HearingView Blank(StreamId stream) => Nothing;
 

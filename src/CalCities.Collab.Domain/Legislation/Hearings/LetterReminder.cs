@@ -19,8 +19,8 @@ public sealed record LetterReminder(DateTimeOffset Due, ImmutableArray<BillId> S
     {
         var byStaff = context.GetFact<CommitteeFact>(new CommitteeId(hearing.Committee).Stream)?.Letters;
         var rule = byStaff ?? LetterRules.Initial.Of(hearing.Committee);
-        var isChecked = state.ByStaff?.LettersDue is not null || byStaff?.IsOfSessionOn(hearing.Day) is true;
-        var due = state.ByStaff?.LettersDue ?? rule.DueFor(hearing.Day);
+        var isChecked = state.StaffArrangement?.LettersDue is not null || byStaff?.IsOfSessionOn(hearing.Day) is true;
+        var due = state.StaffArrangement?.LettersDue ?? rule.DueFor(hearing.Day);
         var reminder = state.Reminder?.Due == due ? state.Reminder : null;
         var waiting = state.Bills.Where(bill => bill.Standing == HearingStatus.Set).Select(bill => bill.Bill);
         ImmutableArray<BillId> bills = [.. waiting.Except(reminder?.SentFor ?? [])];

@@ -139,7 +139,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         if (isResult && HearingResultRules.ValidateResult(state, hearing, by.Profile, context.Time) is { } tooEarly)
             return tooEarly;
 
-        if (bill.Last is { } last)
+        if (bill.LastReport is { } last)
         {
             // A result that was reported as totals can be reported again with names. At the limit, it is treated as any other report.
             var addsNames = votes is not null && bill.LacksNames() && IsSameCount(last.Moment, moment);
@@ -155,7 +155,7 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         }
 
         var isReconsideration = moment.Kind == MomentKind.ReconsiderationGranted;
-        if (isReconsideration && bill.Last?.Moment.Kind != MomentKind.Failed)
+        if (isReconsideration && bill.LastReport?.Moment.Kind != MomentKind.Failed)
             return HearingRefusals.NothingToReconsider;
         if (!isReconsideration && bill.IsDone)
             return HearingRefusals.ResultIsIn;

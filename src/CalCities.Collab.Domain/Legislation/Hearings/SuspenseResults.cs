@@ -40,8 +40,8 @@ public static class SuspenseResults
     };
 
     /// <summary>The report that a mark would replace. A bill can go on the suspense file and come off it on the same day.</summary>
-    public static HearingEntry? ResultOf(BillHeard bill) => bill is { IsDone: true, Last.Moment.Kind: not MomentKind.OnSuspense }
-        ? bill.Last
+    public static HearingEntry? ResultOf(BillHeard bill) => bill is { IsDone: true, LastReport.Moment.Kind: not MomentKind.OnSuspense }
+        ? bill.LastReport
         : null;
 
     /// <summary>Null unless staff have reported or confirmed exactly one of the four results.</summary>

@@ -25,7 +25,7 @@ internal static class HearingSource
 
     private static string Room(HearingView view, WatchedHearing watched, int days, DateTimeOffset now)
     {
-        if (watched.Latest?.Heard.Last is not { } last)
+        if (watched.Latest?.Heard.LastReport is not { } last)
         {
             if (days > 0)
                 return "Nobody reported from the room.";

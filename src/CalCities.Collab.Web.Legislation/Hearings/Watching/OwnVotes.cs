@@ -175,7 +175,7 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
         votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null);
 
     private string Announcements(Legislator person) => string.Join('\n',
-        from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.Last?.Entry)).TakeLast(MaxBills)
+        from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.LastReport?.Entry)).TakeLast(MaxBills)
         select $"Your {person.TitledName} {VerbOf(vote.Bill, vote.Ballot)} on {vote.Bill.Number}.");
 
     private bool IsOnFeatured((BillHeard Bill, Ballot Ballot) vote) => vote.Bill.Bill == featured;

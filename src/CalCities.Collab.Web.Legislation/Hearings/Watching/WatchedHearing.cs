@@ -70,7 +70,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     private const int MaxAnnouncedTakeBacks = 10;
 
     /// <summary>The bill with the latest report.</summary>
-    public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
+    public BillInFile? Latest => Bills.Where(bill => bill.Heard.LastReport is not null).MaxBy(bill => bill.Heard.LastReport!.Entry);
 
     /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
     public BillInFile? Featured => UpNow ?? Latest ?? FirstWithLeaguePosition;
@@ -94,14 +94,14 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
                          select (bill.Heard.Number, report.Entry, report.Moment)).ToList();
         foreach (var (number, _, moment) in takenBack.TakeLast(MaxAnnouncedTakeBacks))
             yield return $"{number}: taken back: {HearingWords.Of(moment).TrimEnd('.')}.";
-        if (Latest is { Heard: var heard } && takenBack.TrueForAll(report => report.Entry < heard.Last!.Entry))
+        if (Latest is { Heard: var heard } && takenBack.TrueForAll(report => report.Entry < heard.LastReport!.Entry))
             yield return $"{heard.Number}: {HearingWords.LastOf(heard).TrimEnd('.')}.";
     }
 
     public static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
     {
         var isOver = HasEnded(view);
-        var lastReportAt = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.Last?.At);
+        var lastReportAt = view.Bills.Where(bill => bill.Standing == HearingStatus.Set).Max(bill => bill.LastReport?.At);
 
         // The row from the list of hearings may lag behind the view, so the row is brought up to date first.
         var row = background.Row is null ? null : background.Row with { Heard = lastReportAt, IsOver = isOver };
@@ -117,7 +117,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
 
     private static bool HasEnded(HearingView view)
     {
-        var hasBegun = view.Bills.Any(bill => bill.Last is not null || bill.IsOfficial);
+        var hasBegun = view.Bills.Any(bill => bill.LastReport is not null || bill.IsOfficial);
         var isEveryBillDone = view.Bills.All(bill => bill.Standing != HearingStatus.Set || bill.IsFinished());
         return hasBegun && isEveryBillDone;
     }

@@ -144,7 +144,8 @@ internal static class SeatActions
                 Button = "Change the vote",
                 Done = "The vote is changed.",
                 Subject = (vote, holder),
-            }.Asking([choice], answers => new MeetingCommand.Cast(vote, holder, answers.Choice<Choice>(choice), wording) { Knew = knew });
+            }.Asking([choice], answers =>
+                new MeetingCommand.Cast(vote, holder, answers.Choice<Choice>(choice), wording) { KnownAtPress = knew });
         }
     }
 }

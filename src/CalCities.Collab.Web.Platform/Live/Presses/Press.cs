@@ -22,7 +22,7 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
     public string? Undoes { get; init; }
 
     /// <summary>What the page knew at the press. A decider uses this so that a late press can't override a newer choice.</summary>
-    public PressKnowledge Knew => new(Seen, [.. Earlier ?? []]);
+    public PressKnowledge KnownAtPress => new(Seen, [.. Earlier ?? []]);
 
     /// <summary>Writes a command as the value of a button's data-press.</summary>
     public static string For(ICommand command) => For(Kinds.OfTheHub.NameOf(command), command);

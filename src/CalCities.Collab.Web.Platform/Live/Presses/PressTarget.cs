@@ -16,7 +16,7 @@ public abstract class PressTarget<TCommand, TEvent>(ICommandDispatcher dispatche
         if (aggregate.Stream != stream || command is not TCommand pressed)
             return null;
 
-        var accepted = Accept(pressed, press.Knew);
+        var accepted = Accept(pressed, press.KnownAtPress);
         if (accepted is null)
             return null;
 

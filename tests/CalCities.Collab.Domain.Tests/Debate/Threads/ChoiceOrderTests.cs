@@ -34,7 +34,7 @@ public sealed class ChoiceOrderTests
     [Fact]
     public void Other_members_are_not_told_of_a_press_that_changed_nothing()
     {
-        var thread = Debated.When(new ThreadCommand.TakeBackAgreement(First) { Knew = new(0, []) }, Staff)
+        var thread = Debated.When(new ThreadCommand.TakeBackAgreement(First) { KnownAtPress = new(0, []) }, Staff)
             .ThenRecorded(new ThreadEvent.ChoiceRepeated("post-first"));
 
         var view = thread.Log.Aggregate(ThreadView.Blank(thread.Stream), ThreadView.Fold);
@@ -55,7 +55,7 @@ public sealed class ChoiceOrderTests
         var asked = Debated.When(new ThreadCommand.Propose(null, new(null, "", "Write to the author")), Author).After
             .When(new ThreadCommand.OpenPoll("Which?", PollKind.OneChoice, ["Glass", "Paper", "Cans"]), Author).After;
         var phone = new Stories.Device(
-            "phone", ViceChair, (_, version) => version, (choice, knew) => commandOf(choice) with { Knew = knew });
+            "phone", ViceChair, (_, version) => version, (choice, knew) => commandOf(choice) with { KnownAtPress = knew });
         var stories = new Stories(asked, [phone, phone with { Name = "laptop" }])
         {
             Choices = choices,

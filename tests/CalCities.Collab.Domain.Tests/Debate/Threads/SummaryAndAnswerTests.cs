@@ -102,7 +102,7 @@ public sealed class SummaryAndAnswerTests
     public void A_press_never_replaces_an_answer_that_its_page_did_not_show()
     {
         var answered = Asked.After(Neighbour, new MarkAnswer(Second, Third));
-        var press = new MarkAnswer(Second, First) { Knew = new(0, []) };
+        var press = new MarkAnswer(Second, First) { KnownAtPress = new(0, []) };
 
         answered.When(press, Chair).ThenRefused(ThreadRefusals.AnsweredMeanwhile);
         answered.When(press with { Answer = Third }, Chair).ThenNothing();

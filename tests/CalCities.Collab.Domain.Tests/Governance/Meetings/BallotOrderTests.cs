@@ -25,7 +25,7 @@ public sealed class BallotOrderTests
     {
         var voted = VoteOpen.Do(Ana, Votes(Ana, Choice.No));
 
-        var again = voted.When(Votes(Ana, Choice.No) with { Knew = new(0, []) }, Ana)
+        var again = voted.When(Votes(Ana, Choice.No) with { KnownAtPress = new(0, []) }, Ana)
             .ThenRecorded(new MeetingEvent.BallotRepeated(1, Ana.Member));
 
         var (before, after) = (ViewOf(voted.Log), ViewOf(again.Log));
@@ -37,8 +37,8 @@ public sealed class BallotOrderTests
 
     private static Stories.Device Own(string name) => new(name, Ana,
         (meeting, _) => ((Meeting.Sitting)meeting).Session.Votes.HistoryOf(Ana.Member).Count,
-        (choice, knew) => Votes(Ana, (Choice)choice) with { Knew = knew, IsOwn = true });
+        (choice, knew) => Votes(Ana, (Choice)choice) with { KnownAtPress = knew, IsOwn = true });
 
     private static Stories.Device Aloud(string name) => new(name, Clerk, (_, version) => version,
-        (choice, knew) => new MeetingCommand.EnterBallot(1, Ana.Member, (Choice)choice, 1, Replaces: true) { Knew = knew });
+        (choice, knew) => new MeetingCommand.EnterBallot(1, Ana.Member, (Choice)choice, 1, Replaces: true) { KnownAtPress = knew });
 }

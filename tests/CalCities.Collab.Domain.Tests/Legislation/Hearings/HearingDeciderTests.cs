@@ -266,14 +266,15 @@ public sealed class HearingDeciderTests
         Assert.Null(failed.State.UpNow);
 
         var again = failed.Do(Other, Report(Trees, MomentKind.ReconsiderationGranted)).Do(Other, Report(Trees, MomentKind.Passed, 5, 4));
-        Assert.Equal((MomentKind.Passed, 4), (again.State.Find(Trees)!.Last!.Moment.Kind, again.State.Find(Trees)!.Entries.Length));
+        Assert.Equal((MomentKind.Passed, 4), (again.State.Find(Trees)!.LastReport!.Moment.Kind, again.State.Find(Trees)!.Entries.Length));
 
         failed.When(new HearingCommand.Strike(2), Other).ThenRefused(HearingRefusals.NotYours);
         failed.When(new HearingCommand.Strike(9), Staff).ThenRefused(HearingRefusals.NoSuchEntry);
         var corrected = failed.Do(Mayor, new HearingCommand.Strike(2)).Do(Mayor, Report(Trees, MomentKind.Passed, 5, 4));
-        Assert.Equal((MomentKind.Passed, "Council Member, Davis"), (corrected.State.Find(Trees)!.Last!.Moment.Kind, corrected.State.Find(Trees)!.Entries[1].StruckBy!.DisplayName));
+        Assert.Equal((MomentKind.Passed, "Council Member, Davis"),
+            (corrected.State.Find(Trees)!.LastReport!.Moment.Kind, corrected.State.Find(Trees)!.Entries[1].StruckBy!.DisplayName));
         corrected.When(new HearingCommand.Strike(2), Staff).ThenRefused(HearingRefusals.NoSuchEntry);
-        Assert.Equal(MomentKind.ItemUp, failed.Do(Staff, new HearingCommand.Strike(2)).State.Find(Trees)!.Last!.Moment.Kind);
+        Assert.Equal(MomentKind.ItemUp, failed.Do(Staff, new HearingCommand.Strike(2)).State.Find(Trees)!.LastReport!.Moment.Kind);
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class StaffHearingTests
         var after = Do(saved, arrange with { Replaces = "Time: 8 a.m." }, video with { Replaces = "https://video.example/1" },
             postpone with { Replaces = "AB 9001: to be heard" }).State;
         Assert.Equal(["Room: Room 126", video.Address, "AB 9001: postponed"],
-            [after.ByStaff!.InWords(), after.Video, after.StaffEntryOn(Trees)]);
+            [after.StaffArrangement!.InWords(), after.Video, after.StaffEntryOn(Trees)]);
     }
 
     [Fact]

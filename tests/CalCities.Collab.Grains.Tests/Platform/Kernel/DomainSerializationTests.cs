@@ -63,12 +63,12 @@ public sealed class DomainSerializationTests
     [Fact]
     public void A_ballot_reaches_another_host_with_what_its_page_knew_and_is_not_copied_on_its_own()
     {
-        MeetingCommand ballot = new MeetingCommand.Cast(1, new("mayor"), Choice.No, 1) { Knew = new(7, ["earlier"]) };
+        MeetingCommand ballot = new MeetingCommand.Cast(1, new("mayor"), Choice.No, 1) { KnownAtPress = new(7, ["earlier"]) };
         var serializer = Services.GetRequiredService<Serializer>();
 
         var arrived = Assert.IsType<MeetingCommand.Cast>(serializer.Deserialize<MeetingCommand>(serializer.SerializeToArray(ballot)));
 
-        Assert.Equal((Choice.No, 7, "earlier"), (arrived.Choice, arrived.Knew!.Seen, Assert.Single(arrived.Knew.Earlier)));
+        Assert.Equal((Choice.No, 7, "earlier"), (arrived.Choice, arrived.KnownAtPress!.Seen, Assert.Single(arrived.KnownAtPress.Earlier)));
         Assert.Same(ballot, Services.GetRequiredService<DeepCopier>().Copy(ballot));
     }
 

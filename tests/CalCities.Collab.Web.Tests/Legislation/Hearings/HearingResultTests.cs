@@ -93,7 +93,7 @@ public sealed class HearingResultTests : HearingMailSteps
 
             foreach (var bill in (await View()).Bills)
             {
-                var (words, told) = (last[$"{bill.Bill}@city.example"], bill.Told?.Outcome);
+                var (words, told) = (last[$"{bill.Bill}@city.example"], bill.LastNotified?.Outcome);
                 var standing = words.StartsWith("An earlier notice was taken back", StringComparison.Ordinal) ? "" : words;
                 Assert.Equal(told is null ? "" : $"{bill.Number}: {told.InWords()}.", standing);
             }
@@ -215,7 +215,7 @@ public sealed class HearingResultTests : HearingMailSteps
     public async Task A_screen_reader_is_told_what_was_taken_back_and_not_the_report_before_it_again()
     {
         using var davis = await Host.Browser((await OnCall(Position.Watch)).Mayor);
-        var last = Assert.Single((await View()).Bills, bill => bill.Last is not null).Last!;
+        var last = Assert.Single((await View()).Bills, bill => bill.LastReport is not null).LastReport!;
 
         await Do(Staff, Hearing, new HearingCommand.Strike(last.Entry));
 

@@ -35,7 +35,7 @@ internal static class OverviewRules
 
         // A row has its button only while the question is open, so whoever pressed it has not seen the other answer.
         var hasOtherAnswer = question.Answer is { } marked && Unreadable(book[marked]) is null;
-        if (c is { Knew: not null, Answer: not null } && hasOtherAnswer)
+        if (c is { KnownAtPress: not null, Answer: not null } && hasOtherAnswer)
             return ThreadRefusals.AnsweredMeanwhile;
         return new ThreadEvent.AnswerMarked(c.Question, c.Answer, ThreadDecider.BylineOf(book, by));
     }

@@ -216,7 +216,7 @@ public closed partial record MeetingCommand
     {
         /// <summary>Set by the hub for a press in a browser, which may arrive after a later one (<see cref="BallotRules"/>).</summary>
         [JsonIgnore]
-        public PressKnowledge? Knew { get; init; }
+        public PressKnowledge? KnownAtPress { get; init; }
 
         /// <summary>It was pressed as the sender's own. Not even a clerk's is then entered for whoever has her seat by now.</summary>
         [JsonIgnore]
@@ -368,9 +368,9 @@ public closed partial record MeetingCommand
     [Kind("meetings.enter-ballot")]
     public sealed record EnterBallot(int Vote, MemberId Seat, Choice Choice, int Wording, bool Replaces) : MeetingCommand
     {
-        /// <inheritdoc cref="Cast.Knew"/>
+        /// <inheritdoc cref="Cast.KnownAtPress"/>
         [JsonIgnore]
-        public PressKnowledge? Knew { get; init; }
+        public PressKnowledge? KnownAtPress { get; init; }
     }
 
     /// <summary>The chair announces which side had it in the open voice vote, and that closes it.</summary>

@@ -12,19 +12,20 @@ public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsU
     /// <summary>It keeps its version unless there is something to tell. A source that only confirms the result is no news.</summary>
     internal static ToldOutcome? After(BillHeard bill, long version)
     {
-        var (told, now) = (bill.Told?.Outcome, bill.Settled());
+        var (told, now) = (bill.LastNotified?.Outcome, bill.Settled());
         if (told is null || now is null)
-            return told is null && now is null ? bill.Told : Next(wrong: told ?? bill.Told?.Wrong);
+            return told is null && now is null ? bill.LastNotified : Next(wrong: told ?? bill.LastNotified?.Wrong);
         if (now.Contradicts(told))
             return Next(wrong: CameBefore(told, now, bill) ? null : told);
         if (now.MayReturn && !told.MayReturn)
             return Next(wrong: null);
         // A notice gets its reader's legislators when it is read, so names that come later are told too.
-        return now.Votes.IsEmpty ? bill.Told : bill.Told! with { Outcome = told with { Votes = now.Votes } };
+        return now.Votes.IsEmpty ? bill.LastNotified : bill.LastNotified! with { Outcome = told with { Votes = now.Votes } };
 
         ToldOutcome Next(HearingOutcome? wrong) => new(now, version, IsUpdate: told is not null && wrong is null, wrong)
         {
-            NameCorrections = (bill.Told?.NameCorrections ?? 0) + (wrong is not null && now?.VotesThatDiffer(wrong).Any() is true ? 1 : 0),
+            NameCorrections = (bill.LastNotified?.NameCorrections ?? 0)
+                + (wrong is not null && now?.VotesThatDiffer(wrong).Any() is true ? 1 : 0),
         };
     }
 

@@ -36,7 +36,7 @@ public sealed record HearingMembers(ImmutableArray<HearingMember> All, int Seats
     /// <summary>The committee's list, confirmed or not. Null for a floor or a subcommittee, and where the hub has none.</summary>
     public static CommitteeRoster? RosterOf(HearingId hearing, HearingView view, Legislature legislature)
     {
-        if (hearing.IsFloor || view.ByStaff is { IsSubcommittee: true })
+        if (hearing.IsFloor || view.StaffArrangement is { IsSubcommittee: true })
             return null;
         // A hearing that only staff or a bill's history have listed has no name.
         if (view.Committee.Length == 0)

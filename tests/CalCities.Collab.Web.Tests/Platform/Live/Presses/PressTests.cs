@@ -10,7 +10,7 @@ public sealed class PressTests
 
     [Fact]
     public void A_buttons_command_is_read_as_it_was_written_without_what_only_the_hub_sets() =>
-        Assert.Equal(Ballot, Pressing.Of(Press.For(Ballot with { IsOwn = true, Knew = new(9, []) })).ReadCommand());
+        Assert.Equal(Ballot, Pressing.Of(Press.For(Ballot with { IsOwn = true, KnownAtPress = new(9, []) })).ReadCommand());
 
     [Theory]
     [InlineData("\"No\"", "\"No, Abstain\"")]

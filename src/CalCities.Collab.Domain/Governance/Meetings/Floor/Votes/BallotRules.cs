@@ -25,7 +25,7 @@ internal static class BallotRules
         if (!isTheSame && IsInDoubt(context, vote, c))
             return MeetingRefusals.BallotStands;
         if (isTheSame && !MakesItTheirOwn(context, vote, c.Seat))
-            return c.Knew is null ? Decision<MeetingEvent>.Accept() : new MeetingEvent.BallotRepeated(c.Vote, c.Seat);
+            return c.KnownAtPress is null ? Decision<MeetingEvent>.Accept() : new MeetingEvent.BallotRepeated(c.Vote, c.Seat);
         if (Teller.OnlyBreaksTies(session, vote, context.Roll.Find(c.Seat)!) && !Teller.IsTied(session, vote))
             return MeetingRefusals.OnlyToBreakATie;
         return new MeetingEvent.Voted(c.Vote, c.Seat, c.Choice) { HasBlindReceipt = true };
@@ -37,10 +37,10 @@ internal static class BallotRules
             return NotOpen(context, c.Seat, context.ToEnterFor(c.Seat));
         if (MayNotVote(context, vote, c.Seat, context.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
-        var ballot = new MeetingCommand.Cast(c.Vote, c.Seat, c.Choice, c.Wording) { Knew = c.Knew };
+        var ballot = new MeetingCommand.Cast(c.Vote, c.Seat, c.Choice, c.Wording) { KnownAtPress = c.KnownAtPress };
         if (vote.TakenOnPaper is null && context.Roll.Find(c.Seat)!.Occupant == context.By.Member)
             return Cast(context, ballot);
-        if (c.Knew is not null && context.Session.Rules.Tally == TallyPolicy.Live && Says(vote, c.Seat, c.Choice))
+        if (c.KnownAtPress is not null && context.Session.Rules.Tally == TallyPolicy.Live && Says(vote, c.Seat, c.Choice))
             return Cast(context, ballot, context.ToEnterFor(c.Seat));
 
         // Whatever the ballot says: the answer must not tell a hidden choice.
@@ -111,7 +111,7 @@ internal static class BallotRules
     /// </summary>
     private static bool IsInDoubt(MeetingContext context, BallotBox vote, MeetingCommand.Cast c)
     {
-        if (c.Knew is not { } knew || !vote.HasBallot(c.Seat))
+        if (c.KnownAtPress is not { } knew || !vote.HasBallot(c.Seat))
             return false;
         var history = context.Session.Votes.HistoryOf(c.Seat);
         return history.IsInDoubt(c.IsOwn ? knew with { Seen = history.VersionAfter(knew.Seen) } : knew, context.By);
