@@ -122,6 +122,8 @@ public sealed class SummaryAndAnswerTests
         answered.When(new UnmarkAnswer(Third), Neighbour).ThenRecorded(new ThreadEvent.AnswerMarked(Second, null, Line(Neighbour)))
             .When(new UnmarkAnswer(Third), Neighbour).ThenRefused(ThreadRefusals.NotYourQuestion);
         answered.When(new UnmarkAnswer(First), Chair).ThenNothing();
+        answered.When(new UnmarkAnswer(First), Neighbour).ThenNothing();
+        Posted.When(new UnmarkAnswer(First), Neighbour).ThenRefused(ThreadRefusals.NotYourQuestion);
         answered.When(new UnmarkAnswer(new PostId("unknown")), Chair).ThenRefused(ThreadRefusals.NoSuchPost);
     }
 

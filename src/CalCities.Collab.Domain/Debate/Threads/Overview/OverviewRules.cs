@@ -45,6 +45,11 @@ internal static class OverviewRules
         if (book[c.Answer] is null)
             return ThreadRefusals.NoSuchPost;
 
+        var hasAsked = book.Posts.Values.Any(post => post.IsQuestion && post.Author == by.Member);
+        var kinds = by.Profile.To(book.About.Group) | (hasAsked ? ActorKinds.Oneself : ActorKinds.Nobody);
+        if (ThreadRights.MarkAnswer.Validate(kinds) is { } forbidden)
+            return forbidden;
+
         var answered = book.Posts.Where(post => post.Value.Answer == c.Answer).ToList();
         if (answered.Count == 0)
             return Decision<ThreadEvent>.Accept();
