@@ -103,6 +103,10 @@ public class WholeHost : IAsyncLifetime
         await Record(member, new CommandId($"join-{slug}"), new MemberCommand.Join(office, city, duty));
         foreach (var (group, role) in seats)
             await Do(group, new GroupCommand.FillSeat(member, role));
+
+        // A policy copies each seat to the member's profile, from which her rights follow.
+        if (seats.Length > 0)
+            await CaughtUp();
         return member;
     }
 
@@ -192,7 +196,7 @@ public class WholeHost : IAsyncLifetime
         where TCommand : class, ICommand
     {
         var outcome = await Dispatcher.Execute(new Actor.Program("test"), to, id, command, TestContext.Current.CancellationToken);
-        Assert.IsType<Outcome.Recorded>(outcome);
+        Assert.True(outcome is Outcome.Recorded, $"{command.GetType().Name} was not recorded: {outcome}");
     }
 
     private HttpClient BrowserWith(CookieContainer cookies, IPAddress? from)

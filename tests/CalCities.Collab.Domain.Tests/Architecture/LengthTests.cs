@@ -39,7 +39,12 @@ public sealed class LengthTests
                 select $"{file.Key}\t{Math.Min(measured[file.Key], file.Value)}");
         }
 
-        Assert.Empty(Listed().Keys.Except(measured.Keys));
+        var stale = Listed().Keys.Except(measured.Keys).ToList();
+        Assert.True(stale.Count == 0, $"""
+            These files have no wide lines anymore:
+            {string.Join('\n', stale)}
+            Take them off the list with: COLLAB_WRITE_GOLDEN=1 ./test.sh Domain -class '*LengthTests'
+            """);
     }
 
     private static Dictionary<string, int> Measured() => (

@@ -28,6 +28,7 @@ internal static class ChoiceRules
 
     private static string KeyOf(MemberId member, string subject) => $"{member} {subject}";
 
+    /// <summary>A choice and the command that takes it back share a subject. So must their events, in the next method.</summary>
     private static string? SubjectOf(ThreadCommand command) => command switch
     {
         ThreadCommand.SetStance => OwnStance,

@@ -176,6 +176,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         if (mayChangeWhatIsWithheld)
             next = next.WithWithheldPartsUpdated();
 
+        // A routine event redraws only the posts and counts, at intervals. Any other redraws the whole page at once.
         var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack
             or ThreadEvent.StanceSet or ThreadEvent.ChoiceRepeated;
         return next with

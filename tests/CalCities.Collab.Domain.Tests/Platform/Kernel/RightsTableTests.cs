@@ -10,12 +10,17 @@ public sealed class RightsTableTests
     private static readonly GroupId Eq = new("eq");
 
     [Fact]
-    public void Every_command_stands_in_the_table() =>
-        Assert.Empty(from type in typeof(ICommand).Assembly.GetTypes()
-                     where typeof(ICommand).IsAssignableFrom(type) && type is { IsAbstract: false }
-                     let kind = Kinds.OfTheHub.NameOf(System.Runtime.CompilerServices.RuntimeHelpers.GetUninitializedObject(type))
-                     where Rights.Of(kind).IsEmpty
-                     select kind);
+    public void Every_command_stands_in_the_table()
+    {
+        var missing = (
+            from type in typeof(ICommand).Assembly.GetTypes()
+            where typeof(ICommand).IsAssignableFrom(type) && type is { IsAbstract: false }
+            let kind = Kinds.OfTheHub.NameOf(System.Runtime.CompilerServices.RuntimeHelpers.GetUninitializedObject(type))
+            where Rights.Of(kind).IsEmpty
+            select $"Add \"{kind}\" to a row of the …Rights class in {type.Namespace}.").ToList();
+
+        Assert.True(missing.Count == 0, string.Join('\n', missing));
+    }
 
     [Fact]
     public void Every_view_stands_in_the_table() =>

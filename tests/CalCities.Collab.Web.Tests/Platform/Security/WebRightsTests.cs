@@ -19,11 +19,16 @@ public sealed class WebRightsTests
     {
         await using var app = Program.Build(["--Demo:Enabled=true", $"--ConnectionStrings:Hub=Data Source={Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString("N"))}"]);
 
-        Assert.Equal([], from endpoint in ((IEndpointRouteBuilder)app).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>()
-                         from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]
-                         let act = RightsGate.ActOf(endpoint, method)
-                         where method != "OPTIONS" && Rights.Of(act).Length != 1
-                         select act);
+        var problems = (
+            from source in ((IEndpointRouteBuilder)app).DataSources
+            from endpoint in source.Endpoints.OfType<RouteEndpoint>()
+            from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]
+            let act = RightsGate.ActOf(endpoint, method)
+            let rowCount = Rights.Of(act).Length
+            where method != "OPTIONS" && rowCount != 1
+            select $"\"{act}\" is in {rowCount} rows. Put it in exactly one, in its slice's IRights class.").Distinct().ToList();
+
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
     }
 
     /// <summary>A static page takes its own forms, through PostForm.</summary>
