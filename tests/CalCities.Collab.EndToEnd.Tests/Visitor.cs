@@ -130,15 +130,31 @@ public sealed class Visitor : IAsyncDisposable
     public async Task Leave()
     {
         Assert.True(Faults.Count == 0, string.Join('\n', Faults));
-        await DisposeAsync();
+        await context.DisposeAsync();
     }
 
-    /// <summary>A test that fails before <see cref="Leave"/> still shows what the browser complained of.</summary>
+    /// <summary>A test that fails before <see cref="Leave"/> still shows what the browser complained of, and what its page said.</summary>
     public async ValueTask DisposeAsync()
     {
         foreach (var fault in Faults)
             TestContext.Current.TestOutputHelper?.WriteLine(fault);
+        if (!Page.IsClosed)
+            TestContext.Current.TestOutputHelper?.WriteLine($"At the end, {Page.Url} said: {await PageText()}");
         await context.DisposeAsync();
+    }
+
+    private async Task<string> PageText()
+    {
+        const int MaxLength = 3_000;
+        try
+        {
+            var text = await Page.Locator("body").InnerTextAsync(new() { Timeout = 2_000 });
+            return text[..Math.Min(text.Length, MaxLength)].ReplaceLineEndings(" | ");
+        }
+        catch (Exception failure) when (failure is PlaywrightException or TimeoutException)
+        {
+            return $"nothing that could be read ({failure.GetType().Name})";
+        }
     }
 
     private void Note(string fault) => faults.Enqueue(fault);
