@@ -5,7 +5,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>The commands that a discussion's buttons queue in the browser. A press can arrive twice, so none of them toggles.</summary>
 internal sealed class ThreadPresses(ICommandDispatcher dispatcher) : PressTarget<ThreadCommand, ThreadEvent>(dispatcher)
 {
-    protected override IAggregateId<ThreadCommand, ThreadEvent> IdWithKey(string key) => new ThreadId(key);
+    protected override IAggregateId<ThreadCommand, ThreadEvent> IdOf(StreamId stream) => new ThreadId(stream.Key);
 
     protected override ThreadCommand? Accept(ThreadCommand command, PressKnowledge knew) =>
         HasButton(command) ? command with { KnownAtPress = knew } : null;

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings.Floor;
 /// </summary>
 internal sealed class MeetingPresses(ICommandDispatcher dispatcher) : PressTarget<MeetingCommand, MeetingEvent>(dispatcher)
 {
-    protected override IAggregateId<MeetingCommand, MeetingEvent> IdWithKey(string key) => new MeetingId(key);
+    protected override IAggregateId<MeetingCommand, MeetingEvent> IdOf(StreamId stream) => MeetingId.Of(stream);
 
     protected override MeetingCommand? Accept(MeetingCommand command, PressKnowledge knew) => command switch
     {

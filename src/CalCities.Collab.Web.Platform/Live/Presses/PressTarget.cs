@@ -12,7 +12,7 @@ public abstract class PressTarget<TCommand, TEvent>(ICommandDispatcher dispatche
 {
     public async Task<Outcome?> Send(Caller caller, StreamId stream, Press press, ICommand command, CancellationToken cancel)
     {
-        var aggregate = IdWithKey(stream.Key);
+        var aggregate = IdOf(stream);
         if (aggregate.Stream != stream || command is not TCommand pressed)
             return null;
 
@@ -23,7 +23,7 @@ public abstract class PressTarget<TCommand, TEvent>(ICommandDispatcher dispatche
         return await dispatcher.Execute(caller, aggregate, new CommandId(press.Id!), accepted, cancel);
     }
 
-    protected abstract IAggregateId<TCommand, TEvent> IdWithKey(string key);
+    protected abstract IAggregateId<TCommand, TEvent> IdOf(StreamId stream);
 
     /// <summary>Adds the fields that only the hub may set. Null for a command that no button sends.</summary>
     protected abstract TCommand? Accept(TCommand command, PressKnowledge knew);
