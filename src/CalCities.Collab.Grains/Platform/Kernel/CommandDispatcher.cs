@@ -91,6 +91,10 @@ internal sealed class CommandDispatcher(
         return span.Report(outcome);
     }
 
+    /// <summary>A refusal says that nothing was recorded, which nobody knows once an attempt has gone unanswered.</summary>
+    private static Outcome RefusedUnlessInDoubt(Refusal refusal, bool mayHaveArrived) =>
+        mayHaveArrived ? new Outcome.Unknown() : new Outcome.Refused(refusal);
+
     private async Task<Outcome> SendWithRetries<TCommand>(
         IdentifySender identify, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
         where TCommand : class, ICommand
@@ -106,9 +110,9 @@ internal sealed class CommandDispatcher(
                 var sender = await identify();
                 actor = sender.Actor;
                 if (actor is null)
-                    return new Outcome.Refused(sender.Refusal!);
+                    return RefusedUnlessInDoubt(sender.Refusal!, mayHaveArrived);
 
-                // The log's form of a person's id includes the person, so nobody can get another person's outcome.
+                // In the log, a command's id includes its sender, so nobody can get another person's outcome.
                 var idInLog = id.Of(actor);
 
                 // A command that is already in the log is delivered even when the disk is full, because answering a repeat writes nothing.
@@ -123,7 +127,7 @@ internal sealed class CommandDispatcher(
                 else if (actor is Actor.Person or Actor.Guest)
                 {
                     // Only people are told of a full disk. Programs and policies take a refusal as final, so they wait for disk space.
-                    return mayHaveArrived ? new Outcome.Unknown() : new Outcome.Refused(KernelRefusals.DiskFull);
+                    return RefusedUnlessInDoubt(KernelRefusals.DiskFull, mayHaveArrived);
                 }
             }
             catch (Exception failure) when (actor is Actor.Policy && RuleFailedException.In(failure) is { } bug)

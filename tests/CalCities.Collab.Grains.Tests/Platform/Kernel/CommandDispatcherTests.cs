@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Sessions;
 using CalCities.Collab.Testing;
@@ -35,6 +36,28 @@ public sealed class CommandDispatcherTests(GrainHost hub) : IClassFixture<GrainH
         Assert.Equal(new Outcome.Refused(KernelRefusals.SignedOut), await Send("", "c4"));
 
         Task<Outcome> Send(string credential, string id) => hub.Dispatcher.Execute(new Caller(member, credential), Notebook, new CommandId(id), new NotebookCommand.Write("a line"));
+    }
+
+    [Fact]
+    public async Task A_command_that_was_recorded_is_not_called_refused_when_its_session_ends_before_the_answer()
+    {
+        await using var breakable = await GrainHost.Start(configure: builder => FaultyStore.Break(builder));
+        var store = (FaultyStore)breakable.Services.GetRequiredService<IEventStore>();
+        var member = await breakable.Join("eq-chair", "Mayor", "Davis");
+        var access = breakable.Grains.GetGrain<IAccessGrain>(member.Value);
+        var phone = await access.Begin("Chrome on Android", "link");
+        var appendBegun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var sessionEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        store.Gate = sessionEnded.Task;
+        store.Plan = _ => appendBegun.TrySetResult() ? Fault.AfterCommit : Fault.None;
+
+        var sending = breakable.Dispatcher.Execute(new Caller(member, phone), Notebook, new("c1"), new NotebookCommand.Write("a line"));
+        await appendBegun.Task;
+        await access.End(phone);
+        sessionEnded.SetResult();
+
+        Assert.Equal(new Outcome.Unknown(), await sending);
+        Assert.Single(await store.ReadAfter(Notebook.Stream, 0));
     }
 
     [Theory]
