@@ -23,6 +23,8 @@ const rollOf = sheet => ({ bill: sheet.dataset.bill, round: Number(sheet.dataset
 class HearingRoll {
     listening = new AbortController();
     pageChanges = new MutationObserver(() => this.draw());
+
+    /** It waits a little longer than shownWithinMs, so that its redraw also finds a waiting press overdue. */
     forgetAnsweredSoon = debounce(shownWithinMs + 100, () => this.forgetAnswered());
 
     /** @type {Element | null} */
@@ -88,14 +90,13 @@ class HearingRoll {
     }
 
     /**
-     * A row shows its last recent press that wasn't refused, or else what the hub has.
+     * A row shows its last recent press, or else what the hub has.
      * @param {HTMLElement} sheet
      * @param {HTMLElement} row
      */
     shownVote(sheet, row) {
         const { bill, round } = rollOf(sheet);
-        const refusedIds = all(this.root, '[data-refused]').map(note => note.dataset.refused);
-        const voteCommands = this.recentCommands.filter(sent => sent.kind === markVoteKind && !refusedIds.includes(sent.id));
+        const voteCommands = this.recentCommands.filter(sent => sent.kind === markVoteKind);
         const marks = voteCommands.map(sent => sent.command);
         const lastMark = marks.findLast(mark => mark.bill === bill && mark.round === round && mark.member === row.dataset.member);
         return lastMark?.ballot ?? row.dataset.vote;
@@ -109,7 +110,14 @@ class HearingRoll {
         return { ayes, noes };
     }
 
+    /** RollAnswers.razor lists each refused press. Such a press must not count again when its note is dismissed. */
+    forgetRefused() {
+        const refusedIds = all(this.root, '[data-refused]').map(note => note.dataset.refused);
+        this.recentCommands = this.recentCommands.filter(sent => !refusedIds.includes(sent.id));
+    }
+
     draw() {
+        this.forgetRefused();
         this.keepFocus();
         for (const sheet of all(this.root, '[data-round]')) this.drawSheet(sheet);
         setText(all(this.root, '.unsent')[0], this.waitingSentence());
