@@ -7,7 +7,7 @@ namespace CalCities.Collab.Threads;
 // Carries out what the reader does: pressing buttons, posting, and marking posts as read or unread.
 public sealed partial class Discussion : IDiscussionActions
 {
-    private Refusal? recusal;
+    private Refusal? recusalRefusal;
     private bool isRecusalRead;
     private bool isMarkedUnread;
 
@@ -25,12 +25,12 @@ public sealed partial class Discussion : IDiscussionActions
         var command = model.CommandFor(draft, edited, Meeting);
         var outcome = await Execute(Thread, draft.Command, command);
 
-        // If the writer is still recused, the writing box now shows that refusal, so the separate note about it is cleared.
-        recusal = null;
+        // The outcome replaces any earlier note about a recusal: a recused writer's post was just refused for that reason.
+        recusalRefusal = null;
         if (outcome is Outcome.Recorded && edited is null)
             Meeting?.Posted?.Invoke(draft.Post);
 
-        // Her new post is scrolled into view with the latest posts. A meeting's page shows no earlier ones than it already has.
+        // After a new post, the page makes sure that the last posts are shown. In a meeting, her own is enough.
         var latestPostsToShow = Meeting is null ? Latest : 1;
         model?.NoteDraft(draft, edited, outcome, latestPostsToShow);
         Render();
@@ -55,9 +55,10 @@ public sealed partial class Discussion : IDiscussionActions
             Render();
     }
 
-    /// <summary>Marks the latest post by someone else as unread. The reader then leaves the page, which would mark it read again.</summary>
+    /// <summary>Marks the latest post by someone else as unread, and goes to the list of unread discussions.</summary>
     public async Task MarkUnread()
     {
+        // The post is still on the screen, so MarkRead must ignore it from now on.
         isMarkedUnread = true;
         if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
             await ReadMarks.MarkUnread(Thread, latest.Version);
@@ -94,7 +95,8 @@ public sealed partial class Discussion : IDiscussionActions
         }
 
         model.ChangeRow(post, request.Action);
-        model.SetRefusal(press.Subject ?? "", refusal: null);
+        if (press.Subject is { } row)
+            model.SetRefusal(row, refusal: null);
         Render();
         return true;
     }
@@ -102,12 +104,12 @@ public sealed partial class Discussion : IDiscussionActions
     /// <summary>A recusal can begin or end while the page is open, so the recusal is read again as the reader types.</summary>
     private async Task SignalUnlessRecused()
     {
-        var previousRecusal = recusal;
+        var previousRecusal = recusalRefusal;
         await ReadRecusal();
         var isPageOpen = !Gone.IsCancellationRequested;
-        if (recusal is null && isPageOpen)
+        if (recusalRefusal is null && isPageOpen)
             thread?.Signal(PresenceSignal.Writing);
-        if (recusal != previousRecusal)
+        if (recusalRefusal != previousRecusal)
             Render();
     }
 
@@ -121,7 +123,7 @@ public sealed partial class Discussion : IDiscussionActions
 
         try
         {
-            recusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
+            recusalRefusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
             isRecusalRead = true;
         }
         catch (Exception failure) // The discussion works without the note, and a post is still checked when it is sent.

@@ -170,7 +170,7 @@ public sealed partial class Discussion : LiveComponent
             RowsInMarkup = rows.DrawnByBlazor,
             RowChannel = channel?.Id,
             Meeting = Meeting,
-            Recusal = recusal,
+            Recusal = recusalRefusal,
             MustConfirmRevealingMembership = isForAllMembers && ownGroup?.View?.Privacy.MustAsk(Me, Thread) == true,
         };
     }

@@ -14,9 +14,9 @@ import { queueAt } from './press-queue.js';
  * @property {number} revision The draft's revision at the press.
  * @property {string} text The draft's text at the press.
  * @property {string} [audience] The readers that the page named at the press.
- * @property {Draft} [pressed] While the post is in the box: the whole draft at the press, in case the writer types over it.
- * @property {Draft} [draft] Once the post is set aside: its own draft.
- * @property {boolean} [isReplaced] True if the writer typed over the post before the hub answered.
+ * @property {Draft} [draft] The post's own draft. Only a post that is set aside has one.
+ * @property {Draft} [pressed] A copy of the box's draft at the press, which setAsideReplaced needs. Only the post in the box has one.
+ * @property {boolean} [isReplaced] True if the writer replaced the text before the hub answered. post-sender.js won't resend it then.
  * @property {string} [refusal] Why the hub refused the post.
  */
 
@@ -46,7 +46,7 @@ export class WaitingPosts {
     /** True if this draft is the post in the box, and hasn't changed since the press. @param {Draft} draft */
     isQueuedUnchanged(draft) { return this.postInBox?.revision === draft.revision; }
 
-    /** Makes this queue take turns with a stream's buttons, so that a stance arrives before the post it marks. @param {string} stream */
+    /** Links this queue with that of a stream's buttons, so that both are sent in the order pressed. @param {string} stream */
     pairWith(stream) {
         const buttonQueue = queueAt(stream);
         this.queue.pairedQueue = buttonQueue;
@@ -64,9 +64,10 @@ export class WaitingPosts {
         const command = { key, revision, text, audience, pressed: draft };
         this.dropPostInBox();
 
-        // A press's `page` is where to go to send it later. An edit doesn't survive a reload, so it has none.
-        if (isEdit) this.queue.add({ command, name: 'Your edit', page: '' });
-        else this.queue.add({ command, name: 'Your post' });
+        // The queue remembers the current page with each press, to lead the writer back there if she leaves before it is sent.
+        // An edit is never sent after its page was left, so it names no page.
+        const press = isEdit ? { command, name: 'Your edit', page: '' } : { command, name: 'Your post' };
+        this.queue.add(press);
     }
 
     /** @param {QueuedPost} post @param {Draft} draft */
@@ -77,11 +78,11 @@ export class WaitingPosts {
     }
 
     /**
-     * The writer may have meant to cancel a post that she typed over, so it is sent again only when she asks for that.
+     * Sets aside a post whose text the writer has replaced. She may have meant to cancel it, so it is marked as replaced.
      * @param {QueuedPost} post
      * @param {Draft} draft
      */
-    setAsideTypedOver(post, draft) {
+    setAsideReplaced(post, draft) {
         post.isReplaced = true;
         this.setAside(post, draft);
     }

@@ -132,7 +132,7 @@ export class WritingBox {
         const { text, stance } = this.view;
         if (text === this.draft.text && stance === this.draft.stance) return;
 
-        this.setAsideIfTypedOver(text);
+        this.setAsideIfReplaced(text);
 
         // Typing clears the message, unless the text is still too long or its post is still waiting.
         const isWithinLimit = text.length <= this.settings.maxPosted;
@@ -244,7 +244,7 @@ export class WritingBox {
      * should the hub refuse it. A mere correction of the text leaves it in the box.
      * @param {string} newText
      */
-    setAsideIfTypedOver(newText) {
+    setAsideIfReplaced(newText) {
         const post = this.waiting.postInBox;
         if (!post?.pressed || !this.view.isInDock) return;
 
@@ -252,7 +252,7 @@ export class WritingBox {
         if (drafts.isCorrectionOf(newText, draftAtPress.text)) return;
 
         this.draft = drafts.nextDraftAfter(draftAtPress, this.draft);
-        this.waiting.setAsideTypedOver(post, draftAtPress);
+        this.waiting.setAsideReplaced(post, draftAtPress);
     }
 
     /** Takes a post that was set aside back into the box, below any text that is there. @param {string | null} key */

@@ -34,7 +34,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private bool mustFocusDesk;
 
     /// <summary>The bill that the desk reports on.</summary>
-    private BillId? chosen;
+    private BillId? deskBill;
 
     /// <summary>The bill that gets the focus after the next rendering, because the button that was pressed in it is gone.</summary>
     private BillId? billToFocus;
@@ -52,7 +52,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private BillHeard? UpNow => SharedHearing.Of(View).UpNow;
 
     /// <summary>The next bill that waits to be heard. Null until the hearing has its first report.</summary>
-    private BillHeard? NextOnceBegun => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
+    private BillHeard? NextBill => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
 
     private bool IsLoading => watch is null or { View: null, State: not LiveState.Live };
     private bool ShowsPositions => View.Bills.Length <= MaxPositions;
@@ -155,11 +155,11 @@ public sealed partial class HearingReportPage : LiveComponent
     /// <summary>The desk starts on the bill that is up now, or else on the next bill if the hearing has begun.</summary>
     private void ChooseFirstBill()
     {
-        if (chosen is not null || !MayReport)
+        if (deskBill is not null || !MayReport)
             return;
 
-        var first = UpNow ?? NextOnceBegun;
-        chosen = first?.Bill;
+        var first = UpNow ?? NextBill;
+        deskBill = first?.Bill;
     }
 
     private Refusal? ValidateResult() => HearingResultRules.ValidateResult(View, Hearing, watch!.Viewer!.Profile, Now);
@@ -167,7 +167,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private void Choose(BillId bill)
     {
         sending.Forget();
-        chosen = bill;
+        deskBill = bill;
         mustFocusDesk = true;
     }
 

@@ -4,10 +4,11 @@
 //   data-name            on a button: what messages call its press, such as "Your vote of Yes"
 //   data-stream          on a button or an ancestor: the stream that the command goes to
 //   data-press-subject   on a button or an ancestor: what the press is about, such as "post-p1"
-//   data-seen            around it: how much the page has shown, so that a late press can't override a newer choice. That is the
-//                        stream's version, but for a ballot only the number of that seat's ballots (PressKnowledge says why).
+//   data-seen            on an ancestor: a number that grows with each recorded choice, such as the stream's version. The hub uses
+//                        it to keep a late press from overriding a newer choice.
 //   data-last-only       on an ancestor: a new press replaces all waiting presses
 //   data-several         on an ancestor: more than one of its buttons can be chosen at a time
+// Each press keeps its `source`: the text of the data-press or data-undo that it was made from. That identifies its button.
 // The "first look" is the prerendered HTML, which is shown until the circuit has drawn the page.
 import './shell.js';
 import './menus.js';
@@ -30,7 +31,7 @@ const closestData = (element, name) => element.closest(`[data-${name}]`)?.getAtt
 const queueOf = button => queueAt(closestData(button, 'stream'));
 
 /**
- * True if a press was made with this button. A press's source is the data-press or data-undo that it was made from.
+ * True if a press was made with this button.
  * @param {HTMLElement} button
  * @param {import('./press-queue.js').Press} press
  */
@@ -104,13 +105,16 @@ function showRecordedOnFirstLook(press) {
     if (button) showChoice(button, !isUndone);
 
     const sentence = `${press.name} is ${isUndone ? 'taken back' : 'recorded'}.`;
+
+    // first-look.js shows the sentence.
     dispatchEvent(new CustomEvent('recorded', { detail: sentence }));
 }
 
 /** A button is pending if its last waiting press would change what the page shows. @param {HTMLElement} button */
 function markIfPending(button) {
     const isChosen = button.ariaPressed === 'true';
-    const isPending = waitingPressFor(button)?.source === nextCommand(button, isChosen);
+    const commandThatChangesButton = nextCommand(button, isChosen);
+    const isPending = waitingPressFor(button)?.source === commandThatChangesButton;
     if (!isPending) button.removeAttribute('aria-busy');
     else if (!button.hasAttribute('aria-busy')) button.setAttribute('aria-busy', 'true');
 }
@@ -160,6 +164,8 @@ function takeClick(event) {
     event.stopPropagation();
     if (button.dataset.press) enqueue(button);
     else runLocally(button); // A data-local button acts in the browser alone (local-buttons.js).
+
+    // The click stops here, so scripts that manage the focus listen for this event instead.
     button.dispatchEvent(new Event('pressed', { bubbles: true }));
 }
 
