@@ -70,7 +70,7 @@ export class PostSender {
         }
 
         if (answer.refusal) this.showRefusalInBox(answer.refusal, answer);
-        else this.finishPostInBox(post, draft, answer.key);
+        else this.finishPostInBox(post, post.pressed ?? draft, answer.key);
         return true;
     }
 
@@ -135,7 +135,8 @@ export class PostSender {
         const hasChanged = box.draft.revision !== post.revision;
 
         // A file that was attached while the post was on its way stays for the next one.
-        const filesAddedSince = box.draft.files.filter(file => !sent.files.includes(file));
+        const sentHashes = sent.files.map(file => file.hash);
+        const filesAddedSince = box.draft.files.filter(file => !sentHashes.includes(file.hash));
         const hasTypedOn = box.draft.text !== post.text;
         if (hasTypedOn) {
             box.reviseDraft({ key: nextKey, files: filesAddedSince });

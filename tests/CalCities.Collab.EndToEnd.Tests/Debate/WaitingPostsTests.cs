@@ -44,6 +44,39 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_file_that_is_attached_while_a_posts_answer_gets_lost_stays_for_the_next_post()
+    {
+        var thread = await SmallDemo.OpenThread(hub.Address, "A file after the press");
+        await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
+        var page = writer.Page;
+        await writer.SendsPresses();
+        await writer.WritingBox().EvaluateAsync("""
+            async field => {
+                const { boxAround } = await import('./composer.js');
+                const { composer } = boxAround(field);
+                const invoke = composer.invokeMethodAsync.bind(composer);
+                const lost = new Promise((_, reject) => { window.loseAnswer = () => reject(new Error('The answer was lost.')); });
+                composer.invokeMethodAsync = (name, ...values) => {
+                    const answer = invoke(name, ...values);
+                    return name === 'Post' ? lost : answer;
+                };
+            }
+            """);
+        await writer.WritingBox().FillAsync("Good morning.");
+        await writer.PostButton().ClickAsync();
+        await Expect(writer.Posts().Locator(".words")).ToHaveTextAsync("Good morning.");
+        await page.Locator(".composer [type=file]").SetInputFilesAsync(
+            new FilePayload { Name = "Costs.pdf", MimeType = "application/pdf", Buffer = "%PDF-1.7"u8.ToArray() });
+        await Expect(page.GetByLabel("Files to post")).ToContainTextAsync("Costs.pdf");
+
+        await page.EvaluateAsync("() => loseAnswer()");
+
+        await Expect(writer.WritingBox()).ToHaveValueAsync("");
+        await Expect(page.GetByLabel("Files to post")).ToContainTextAsync("Costs.pdf");
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_post_that_waits_between_two_stances_is_marked_with_the_first()
     {
         var thread = await SmallDemo.OpenThread(hub.Address, "A change of mind without a connection");
