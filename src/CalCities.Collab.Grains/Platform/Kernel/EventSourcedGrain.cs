@@ -316,7 +316,10 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         committedState = Fold(committedState, recorded);
         committedVersion = recorded.Version;
         committedPosition = recorded.Position;
-        lastEventTime = recorded.Time;
+
+        // A later event may be queued already.
+        if (recorded.Time > lastEventTime)
+            lastEventTime = recorded.Time;
     }
 
     private static TState Fold(TState state, Recorded<TEvent> recorded) =>
