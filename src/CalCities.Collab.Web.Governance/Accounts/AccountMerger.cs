@@ -196,7 +196,7 @@ internal sealed class AccountMerger(
             await accountBook.Save([(into, email)]);
 
         var seats = plan.Groups.Select(group => DescribeSeat(group, from)).DefaultIfEmpty("none");
-        var detail = $"{from} into {into}. Its seats: {string.Join(", ", seats)}.";
+        var detail = $"{from} into {into}. Seats that it still held: {string.Join(", ", seats)}.";
         await audit.Note(by.Member.Value, AuditActions.AccountsMerged, detail);
     }
 

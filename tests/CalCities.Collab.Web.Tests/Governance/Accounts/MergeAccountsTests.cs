@@ -40,7 +40,8 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
         Assert.Null(await Presence.ProfileOf(league.Host.Grains, old));
         Assert.Equal([kept, kept], (await Book.MembersOf(["old@lodi.example", "kept@lodi.example"], Cancel)).Values);
         var audit = await league.Host.Services.GetRequiredService<AuditQueries>().Before(null, action: AuditActions.AccountsMerged);
-        Assert.Contains($"{old} into {kept}. Its seats: eq ({GroupWords.Of(Role.Partner)}).", audit.Select(entry => entry.Detail),
+        Assert.Contains($"{old} into {kept}. Seats that it still held: eq ({GroupWords.Of(Role.Partner)}).",
+            audit.Select(entry => entry.Detail),
             StringComparer.Ordinal);
 
         await league.Host.Do(old, new MemberCommand.Reinstate());
