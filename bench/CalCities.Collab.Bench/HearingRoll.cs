@@ -21,7 +21,7 @@ internal sealed record HearingRoll(HearingId Hearing, CookieContainer Reporter)
         foreach (var (step, command) in SomeCommittee.Commands.Index())
             await hub.Dispatcher.Execute(program, LegislatureId.California, new(Invariant($"seats-{step}")), command);
         HearingCommand list =
-            new HearingCommand.Observe(SomeCommittee.Name, [], [.. Bills.Select(bill => new SeenBill(bill, null, default, null))]);
+            new HearingCommand.Observe(SomeCommittee.Name, [], [.. Bills.Select(bill => new BillListing(bill, null, default, null))]);
         await hub.Dispatcher.Execute(program, hearing, new("list"), list);
         return new(hearing, await hub.Cookies(await hub.Join("reporter", "Staff", null, Duty.Staff)));
     }

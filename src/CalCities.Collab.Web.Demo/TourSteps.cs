@@ -135,7 +135,7 @@ internal sealed class TourSteps(TourTaken taken, MemberId me, string here, TourS
             return NoActors;
         var page = $"/hearings/{taken.Hearing}";
         var hasArrived = IsAt(page) || Furthest >= LastStep;
-        if (heard is { IsDone: true } && (heard.LastReport!.At > taken.Since || hasArrived))
+        if (heard is { HasReportedResult: true } && (heard.LastReport!.At > taken.Since || hasArrived))
             return Done("Your legislator has voted.");
         var watch = LinkTo(page, "Watch the hearing");
         if (hasArrived)

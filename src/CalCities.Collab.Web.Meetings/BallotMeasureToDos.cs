@@ -35,7 +35,7 @@ internal sealed class BallotMeasureToDos(PositionQueries positions) : IToDoSourc
             || session.Votes.ResultOf(by.Vote) is not { Why: { } whole } done)
             return null;
         var why = done.Apart.FirstOrDefault(apart => apart.Item == by.Item)?.Why ?? whole;
-        var needed = session.BallotMeasuresNeed ?? ((await page.View(by.Group))?.Rules ?? session.Rules).ForBallotMeasures();
+        var needed = session.BallotMeasureThreshold ?? ((await page.View(by.Group))?.Rules ?? session.Rules).ForBallotMeasures();
         if (!BallotMeasureRule.FellShort(why, needed))
             return null;
         return $"It was adopted {(why.IsByVoice ? "by voice" : Score.Of(why).Brief)}, and needs {needed.Words}.";

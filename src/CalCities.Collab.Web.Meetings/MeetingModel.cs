@@ -23,7 +23,7 @@ internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsHer
     /// <summary>The same list for as long as none of them changes.</summary>
     public ImmutableList<MeetingView> EarlierMinutes { get; init; } = [];
 
-    public PrivateNotes? Notes { get; init; }
+    public PrivateNotes? PrivateNotes { get; init; }
 
     /// <summary>What those held at the time, since they change in place.</summary>
     public ImmutableDictionary<int, string>? NotesByItem { get; init; }
@@ -68,7 +68,7 @@ internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCom
             GroupMeetings = now.Meetings?.Rows ?? [],
             OpenElections = [.. (now.Elections?.Rows ?? []).Where(row => row.Meeting == meeting.Value).Select(row => row.Title)],
             EarlierMinutes = now.EarlierMinutes,
-            Notes = now.Notes,
+            Notes = now.PrivateNotes,
             Actions = Actions,
             Missed = missed,
             Entries = entries,
@@ -78,12 +78,12 @@ internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCom
         Actions.Follow(Room);
         Notes.Follow(Room);
         missed.ForgetWhatIsSettled(view);
-        entries.Follow(Room);
+        entries.ForgetRefusalsOnNewRollCall(Room);
         return true;
     }
 
     /// <summary>Notes what came of a ballot, an objection or an entry on the roll. Pass the latest view to Show first.</summary>
-    public void Note(AnsweredPress answered)
+    public void ShowPressOutcome(AnsweredPress answered)
     {
         if (Room is null)
             return;

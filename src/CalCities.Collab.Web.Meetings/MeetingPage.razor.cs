@@ -22,7 +22,7 @@ public sealed partial class MeetingPage : LiveComponent
     private Dictionary<MeetingId, Watch<MeetingView>> minutesWatches = [];
 
     private ImmutableList<MeetingView> minutesViews = [];
-    private PrivateNotes? notes;
+    private PrivateNotes? privateNotes;
     private MeetingModel? model;
     private bool isMissing;
 
@@ -40,14 +40,15 @@ public sealed partial class MeetingPage : LiveComponent
     {
         try
         {
-            if (model is { Notes.IsUnsaved: true })
-                await model.Notes.SaveChanges();
+            await SaveNotesForMinutes();
         }
         finally
         {
             await base.DisposeAsync();
         }
     }
+
+    private Task SaveNotesForMinutes() => model is { Notes.IsUnsaved: true } ? model.Notes.SaveChanges() : Task.CompletedTask;
 
     /// <summary>Reads the names on the group's roster. An adjourned meeting also gets the names that its minutes use.</summary>
     private async Task<SeatNames> ReadNames(GroupId group, MeetingView? adjourned, CancellationToken cancel)
@@ -56,17 +57,18 @@ public sealed partial class MeetingPage : LiveComponent
         return adjourned is null ? names : names.With(await MinutesPaper.NamesOf(adjourned, Streams, cancel));
     }
 
+    /// <summary>Starts this page's watches. It runs again when a parameter changes, and after FollowAgain.</summary>
     protected override async Task Follow()
     {
         var id = new MeetingId(Id);
         if (model?.Meeting != id)
-            StartOver(id);
+            await StartOver(id);
 
         isMissing = !id.IsAcceptable;
         if (isMissing)
             return;
 
-        watch = await Watch(id, present: true);
+        watch = await Watch(id, announcePresence: true);
         UpdateModel();
         if (BelongsInGallery())
             Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
@@ -78,20 +80,22 @@ public sealed partial class MeetingPage : LiveComponent
                 await FollowMeetingsAndElections(plan.Group);
         }
 
-        minutesWatches = [];
+        Dictionary<MeetingId, Watch<MeetingView>> earlierMeetings = [];
         foreach (var earlierMeeting in MinutesToApprove())
-            minutesWatches[earlierMeeting] = await Watch(earlierMeeting);
+            earlierMeetings[earlierMeeting] = await Watch(earlierMeeting);
+        minutesWatches = earlierMeetings;
         UpdateModel();
     }
 
-    private void StartOver(MeetingId id)
+    private async Task StartOver(MeetingId id)
     {
+        await SaveNotesForMinutes();
         model = new MeetingModel(id, (commandId, command) => Send(id, commandId, command), changed: StateHasChanged);
         watch = null;
         roster = null;
         meetings = null;
         elections = null;
-        notes = null;
+        privateNotes = null;
     }
 
     /// <summary>The gallery is the spectators' page. A spectator belongs there, unless she asked for the full page.</summary>
@@ -108,10 +112,10 @@ public sealed partial class MeetingPage : LiveComponent
     {
         var adjourned = view.State is Meeting.Adjourned ? view : null;
 
-        // Pages that ask for the same topic and name share one result, so an adjourned meeting's roster needs a name of its own.
-        var name = adjourned is null ? "roster" : $"roster of {id}";
-        roster = await WatchIndex(topic: $"groups/{group}", name, cancel => ReadNames(group, adjourned, cancel), ShowToEveryone);
-        notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
+        // Pages with the same key share one result. An adjourned meeting adds names to the roster, so it needs a key of its own.
+        var cacheKey = adjourned is null ? "roster" : $"roster of {id}";
+        roster = await WatchIndex(topic: $"groups/{group}", cacheKey, cancel => ReadNames(group, adjourned, cancel), ShowToEveryone);
+        privateNotes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
     }
 
     private async Task FollowMeetingsAndElections(GroupId group)
@@ -134,7 +138,7 @@ public sealed partial class MeetingPage : LiveComponent
     private void ShowAnswer(AnsweredPress answered)
     {
         UpdateModel();
-        model!.Note(answered);
+        model!.ShowPressOutcome(answered);
         StateHasChanged();
     }
 
@@ -152,7 +156,10 @@ public sealed partial class MeetingPage : LiveComponent
     {
         if (model?.Room is not { Role.HasStage: true } room)
             return [];
-        return room.Plan.Items.Select(item => item.Text.Recommends?.Approves).OfType<MeetingId>();
+
+        // An item's recommended motion can be to approve an earlier meeting's minutes.
+        var recommendedMotions = room.Plan.Items.Select(item => item.Text.Recommends);
+        return recommendedMotions.Select(motion => motion?.Approves).OfType<MeetingId>();
     }
 
     protected override void ShowChange()
@@ -162,14 +169,15 @@ public sealed partial class MeetingPage : LiveComponent
             StateHasChanged();
     }
 
-    private bool IsStillLoading()
+    /// <summary>Tells a meeting that doesn't exist, or is hidden from her, from one that is still loading.</summary>
+    private bool IsKnownToBeMissing()
     {
         if (watch is null)
-            return true;
+            return false;
 
-        var hasAnswered = watch.View is not null || watch.State == LiveState.Live;
-        var wasShownBefore = model!.Room is not null;
-        return !hasAnswered && !wasShownBefore;
+        var hasLoaded = watch.View is not null || watch.State == LiveState.Live;
+        var wasShownUntilNow = model!.Room is not null;
+        return hasLoaded || wasShownUntilNow;
     }
 
     /// <summary>Passes the latest watched values to the model. Returns false if the page would look the same.</summary>
@@ -177,8 +185,7 @@ public sealed partial class MeetingPage : LiveComponent
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
-            // A meeting that has loaded but can't be shown either doesn't exist or is hidden from her.
-            isMissing = !IsStillLoading();
+            isMissing = IsKnownToBeMissing();
             return true;
         }
 
@@ -188,15 +195,18 @@ public sealed partial class MeetingPage : LiveComponent
         if (!minutes.SequenceEqual(minutesViews, ReferenceEqualityComparer.Instance))
             minutesViews = minutes;
 
-        var isHere = watch.Presence.Contains(new(Me, PresenceSignal.Here));
-        var sources = new MeetingSources(viewer, watch.State, isHere)
+        // The model is given this only so that it sees a change, and renders everything, when her browser reconnects.
+        var isConnected = watch.Presence.Contains(new(Me, PresenceSignal.Here));
+        var sources = new MeetingSources(viewer, watch.State, isConnected)
         {
             Roster = roster?.Result,
             Meetings = meetings?.Result,
             Elections = elections?.Result,
             EarlierMinutes = minutesViews,
-            Notes = notes,
-            NotesByItem = notes?.ByItem,
+            PrivateNotes = privateNotes,
+
+            // The notes change in place, so the model needs this snapshot of them to see a change.
+            NotesByItem = privateNotes?.ByItem,
         };
         var wasMissing = isMissing;
         isMissing = false;

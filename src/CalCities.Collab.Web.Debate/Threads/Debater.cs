@@ -7,9 +7,9 @@ namespace CalCities.Collab.Threads;
 /// again only when its own piece of the view changes, so a handler that needs more asks for the latest view.
 /// </summary>
 /// <param name="Execute">Sends a command to the thread, and returns once the page's view shows it.</param>
-public sealed record Debater(Viewer Viewer, Func<ThreadView> Latest, Func<CommandId, ThreadCommand, Task<Outcome>> Execute)
+public sealed record Debater(Viewer Viewer, Func<ThreadView> LatestView, Func<CommandId, ThreadCommand, Task<Outcome>> Execute)
 {
-    /// <inheritdoc cref="PostReader.Refusals"/>
+    /// <inheritdoc cref="ReaderRowState.Refusals"/>
     public ImmutableDictionary<string, Refusal> Refusals { get; init; } = [];
 }
 

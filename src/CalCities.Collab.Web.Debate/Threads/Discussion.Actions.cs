@@ -8,7 +8,7 @@ namespace CalCities.Collab.Threads;
 public sealed partial class Discussion : IDiscussionActions
 {
     private Refusal? recusalRefusal;
-    private bool isRecusalRead;
+    private bool hasLoadedRecusal;
     private bool isMarkedUnread;
 
     public void Change(Action change)
@@ -23,16 +23,17 @@ public sealed partial class Discussion : IDiscussionActions
             return new Outcome.Refused(ThreadRefusals.NoSuchThread);
 
         var command = model.CommandFor(draft, edited, Meeting);
-        var outcome = await Execute(Thread, draft.Command, command);
+        var outcome = await Execute(Thread, id: draft.Command, command);
 
-        // The outcome replaces any earlier note about a recusal: a recused writer's post was just refused for that reason.
+        // The note about a recusal is cleared. If she is still recused, the post's own refusal now says so.
         recusalRefusal = null;
-        if (outcome is Outcome.Recorded && edited is null)
+        var isNewPost = outcome is Outcome.Recorded && edited is null;
+        if (isNewPost)
             Meeting?.Posted?.Invoke(draft.Post);
 
-        // After a new post, the page makes sure that the last posts are shown. In a meeting, her own is enough.
-        var latestPostsToShow = Meeting is null ? Latest : 1;
-        model?.NoteDraft(draft, edited, outcome, latestPostsToShow);
+        // After a new post, the page shows the latest posts. In a meeting, only her new post must be shown.
+        var latestPostsToShow = Meeting is null ? InitialPostCount : 1;
+        model?.ShowDraftOutcome(draft, edited, outcome, latestPostsToShow);
         Render();
         return outcome;
     }
@@ -60,8 +61,8 @@ public sealed partial class Discussion : IDiscussionActions
     {
         // The post is still on the screen, so MarkRead must ignore it from now on.
         isMarkedUnread = true;
-        if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latest)
-            await ReadMarks.MarkUnread(Thread, latest.Version);
+        if (LatestView().Posts.FindLast(post => post.Author != Me) is { } latestPost)
+            await ReadMarks.MarkUnread(Thread, latestPost.Version);
         Inbox.NotifyMarksChanged(Me);
         Navigation.NavigateTo("/threads?show=unread");
     }
@@ -73,9 +74,9 @@ public sealed partial class Discussion : IDiscussionActions
         return outcome;
     }
 
-    private void ShowAnswer(AnsweredPress answered)
+    private void ShowPressOutcome(AnsweredPress answered)
     {
-        model?.Note(answered);
+        model?.ShowPressOutcome(answered);
         Render();
     }
 
@@ -108,7 +109,7 @@ public sealed partial class Discussion : IDiscussionActions
         await ReadRecusal();
         var isPageOpen = !Gone.IsCancellationRequested;
         if (recusalRefusal is null && isPageOpen)
-            thread?.Signal(PresenceSignal.Writing);
+            threadWatch?.Signal(PresenceSignal.Writing);
         if (recusalRefusal != previousRecusal)
             Render();
     }
@@ -116,7 +117,7 @@ public sealed partial class Discussion : IDiscussionActions
     /// <summary>A meeting's page needs no note about a recusal, since it shows a recused member no discussion.</summary>
     private async Task ReadRecusal()
     {
-        if (Meeting is not null || thread is not { View.Head: { } head, Viewer: { } viewer })
+        if (Meeting is not null || threadWatch is not { View.Head: { } head, Viewer: { } viewer })
             return;
         if (!ThreadRights.MayWrite(viewer.Profile, head.Group))
             return;
@@ -124,7 +125,7 @@ public sealed partial class Discussion : IDiscussionActions
         try
         {
             recusalRefusal = await WritersRecusal.Find(Grains, Me, Thread, head.Group);
-            isRecusalRead = true;
+            hasLoadedRecusal = true;
         }
         catch (Exception failure) // The discussion works without the note, and a post is still checked when it is sent.
         {

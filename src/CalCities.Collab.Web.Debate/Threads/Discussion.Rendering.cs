@@ -11,21 +11,21 @@ namespace CalCities.Collab.Threads;
 public sealed partial class Discussion
 {
     /// <summary>With this many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
-    internal const int Crowd = 100;
+    internal const int CrowdSize = 100;
 
     /// <summary>Each person in a crowd adds this much to the shortest delay before a render. See <see cref="RenderDelay"/>.</summary>
     private const int DelayMsPerPerson = 10;
 
     private const int TickMs = 250;
 
-    private CircuitChannel? channel;
+    private CircuitChannel? rowChannel;
     private ShownPosts rows = new(channel: null);
     private PeopleHere? lastPresence;
-    private WhoIsHere here = WhoIsHere.OnlyTheReader;
+    private WhoIsHere whoIsHere = WhoIsHere.OnlyTheReader;
     private UrgentValues renderedUrgentValues;
     private ITimer? delayedRender;
 
-    private UrgentValues CurrentUrgentValues => new(thread!.Viewer, thread.State, thread.View?.LastNonPostVersion);
+    private UrgentValues CurrentUrgentValues => new(threadWatch!.Viewer, threadWatch.State, threadWatch.View?.LastFullRedrawVersion);
 
     public override ValueTask DisposeAsync()
     {
@@ -35,17 +35,18 @@ public sealed partial class Discussion
 
     protected override void ShowChange()
     {
-        var mustRenderNow = here.Count < Crowd || CurrentUrgentValues != renderedUrgentValues;
+        var mustRenderNow = whoIsHere.Count < CrowdSize || CurrentUrgentValues != renderedUrgentValues;
         if (mustRenderNow)
         {
             Render();
             return;
         }
 
-        // The shared rows go out now. The page renders now too only if a row that Blazor draws has changed.
-        var blazorRowsBefore = rows.DrawnByBlazor;
-        UpdateModelAndRows();
-        if (rows.DrawnByBlazor != blazorRowsBefore)
+        // Most rows go out now as shared HTML. The few that Blazor draws, such as one with an open form, need a render.
+        var blazorRowsBefore = rows.BlazorRows;
+        UpdateModelAndSendRows();
+        var haveBlazorRowsChanged = !rows.BlazorRows.SequenceEqual(blazorRowsBefore);
+        if (haveBlazorRowsChanged)
             Render();
         else
             RenderLater();
@@ -54,7 +55,7 @@ public sealed partial class Discussion
     /// <summary>Rows that were sent while the connection was down are lost, so all are sent again.</summary>
     protected override void Reconnected()
     {
-        rows = new ShownPosts(channel);
+        rows = new ShownPosts(rowChannel);
         Render();
     }
 
@@ -63,18 +64,18 @@ public sealed partial class Discussion
         CancelDelayedRender();
 
         // Gone is canceled when the component is disposed.
-        if (thread is null || Gone.IsCancellationRequested)
+        if (threadWatch is null || Gone.IsCancellationRequested)
             return;
 
-        UpdateModelAndRows();
+        UpdateModelAndSendRows();
         UpdateWhoIsHere();
         renderedUrgentValues = CurrentUrgentValues;
         StateHasChanged();
     }
 
-    private void UpdateModelAndRows()
+    private void UpdateModelAndSendRows()
     {
-        if (thread is not { View: { Head: not null } view, Viewer: { } viewer })
+        if (threadWatch is not { View: { Head: not null } view, Viewer: { } viewer })
         {
             model = null;
             return;
@@ -84,15 +85,15 @@ public sealed partial class Discussion
         if (model is null)
         {
             // In a meeting, the discussion opens with the posts that were written since its agenda item was called.
-            var wantedPostCount = Meeting?.NewIn(view) ?? Latest;
-            var shownPostCount = Math.Min(wantedPostCount, PostWindow.AtFirst);
-            model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsPage, shownPostCount);
-            channel = NewHtmlChannel();
-            rows = new ShownPosts(channel);
+            var wantedPostCount = Meeting?.CountPostsSinceItemCalled(view) ?? InitialPostCount;
+            var shownPostCount = Math.Min(wantedPostCount, PostWindow.MaxInitialPosts);
+            model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsOnOwnPage, shownPostCount);
+            rowChannel = NewHtmlChannel();
+            rows = new ShownPosts(rowChannel);
         }
 
         var announcement = model.Apply(view, viewer, today);
-        model.OfferFloor(isOffered: Meeting?.GiveFloor is not null);
+        model.ShowGiveFloorButtons(isOffered: Meeting?.GiveFloor is not null);
 
         // New posts aren't announced during a vote, so that a screen reader doesn't talk over the call to vote.
         var isVoting = Meeting is { IsVoting: true };
@@ -102,18 +103,18 @@ public sealed partial class Discussion
     /// <summary>The count changes at once, and the names when they have been looked up.</summary>
     private void UpdateWhoIsHere()
     {
-        var presence = PeopleHere.Of(thread!.Presence, Queries);
+        var presence = PeopleHere.Of(threadWatch!.Presence, Queries);
         var hasChanged = presence != lastPresence;
         lastPresence = presence;
 
         var count = presence.CountWith(Me);
         if (presence.NamesLoaded.IsCompleted)
         {
-            here = new WhoIsHere(count, presence.Names, presence.WhoElseIsWriting(Me), presence.Faces);
+            whoIsHere = new WhoIsHere(count, presence.Names, presence.WhoElseIsWriting(Me), presence.Faces);
             return;
         }
 
-        here = here with { Count = count };
+        whoIsHere = whoIsHere with { Count = count };
         if (hasChanged && RendererInfo.IsInteractive)
             RenderAfter(presence.NamesLoaded);
     }
@@ -129,7 +130,7 @@ public sealed partial class Discussion
     /// </summary>
     private TimeSpan RenderDelay()
     {
-        var shortestMs = here.Count * DelayMsPerPerson;
+        var shortestMs = whoIsHere.Count * DelayMsPerPerson;
         var randomMs = RandomNumberGenerator.GetInt32(shortestMs, 2 * shortestMs);
 
         // Adding a tick and then rounding down gives the next tick after the random delay.
@@ -146,6 +147,6 @@ public sealed partial class Discussion
     }
 
     /// <summary>The page renders at once when any of these changes, even in a crowd, since the change may hide a post.</summary>
-    /// <param name="LastNonPostVersion">The version of the last event that was neither a post, an agreement nor a stance.</param>
-    private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastNonPostVersion);
+    /// <param name="LastFullRedrawVersion">It changes with every event but a new post, an agreement or a stance.</param>
+    private readonly record struct UrgentValues(Viewer? Viewer, LiveState State, long? LastFullRedrawVersion);
 }

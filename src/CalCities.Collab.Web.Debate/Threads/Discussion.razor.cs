@@ -29,16 +29,16 @@ public sealed partial class Discussion : LiveComponent
     ];
 
     /// <summary>The scripts that the discussion's buttons need before the page is live.</summary>
-    private const string Scripts =
-        "threads.js composer.js writing-box.js box-view.js box-events.js post-draft.js waiting-posts.js post-sender.js draft-saver.js "
-        + "composer-parts.js pasted-files.js formatting.js mentions.js";
+    private const string ScriptsToPreload =
+        "threads.js composer.js writing-box.js box-draft.js box-view.js box-events.js post-draft.js waiting-posts.js post-sender.js "
+        + "draft-saver.js composer-parts.js pasted-files.js formatting.js mentions.js";
 
-    private Watch<ThreadView>? thread;
+    private Watch<ThreadView>? threadWatch;
 
     /// <summary>The thread's group. It is watched only if the reader may be hiding that she is a member.</summary>
     private Watch<GroupView>? ownGroup;
 
-    /// <summary>The versions of the thread that the reader had already read when she opened the page.</summary>
+    /// <summary>The stream versions of the posts that she had already read when she opened the page.</summary>
     private Versions? readAtStartOfVisit;
 
     private DiscussionModel? model;
@@ -48,10 +48,10 @@ public sealed partial class Discussion : LiveComponent
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
 
     /// <summary>True on the thread's own page: its title is the page's heading.</summary>
-    [Parameter] public bool IsPage { get; set; }
+    [Parameter] public bool IsOnOwnPage { get; set; }
 
     /// <summary>How many of the latest posts are shown at first.</summary>
-    [Parameter] public int Latest { get; set; } = PostWindow.AtFirst;
+    [Parameter] public int InitialPostCount { get; set; } = PostWindow.MaxInitialPosts;
 
     /// <summary>A post that gets the focus once the thread is shown.</summary>
     [Parameter] public PostId? OpensAt { get; set; }
@@ -74,7 +74,7 @@ public sealed partial class Discussion : LiveComponent
     {
         get
         {
-            if (!IsPage)
+            if (!IsOnOwnPage)
                 return null;
 
             var postsTab = PageTabs[0];
@@ -87,7 +87,7 @@ public sealed partial class Discussion : LiveComponent
     {
         get
         {
-            if (IsPage)
+            if (IsOnOwnPage)
                 return "talk debate";
             return Meeting is null ? "card talk" : "talk in-meeting";
         }
@@ -117,6 +117,7 @@ public sealed partial class Discussion : LiveComponent
             await MarkRead(UnreadPosts.VersionsOf(model.View, numbers ?? []));
     }
 
+    /// <summary>Starts this component's watches. It runs again when a parameter changes.</summary>
     protected override async Task Follow()
     {
         if (readAtStartOfVisit is null)
@@ -126,11 +127,10 @@ public sealed partial class Discussion : LiveComponent
             postToFocus = OpensAt;
         }
 
-        // With present: true, the reader is listed among those who are here.
-        thread = await Watch(Thread, present: true);
-        if (thread.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
+        threadWatch = await Watch(Thread, announcePresence: true);
+        if (threadWatch.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
             ownGroup = await Watch(group);
-        if (!isRecusalRead)
+        if (!hasLoadedRecusal)
             await ReadRecusal();
         Render();
     }
@@ -151,9 +151,9 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>Some groups let members hide that they belong. Writing where everyone reads would reveal that.</summary>
     private bool MayBeHiddenMemberOf(GroupId group)
     {
-        // Only a group that keeps its own record, such as a caucus, can have a private roster.
+        // Only a group that runs without a league clerk, such as a caucus, can have a private roster.
         var mayHavePrivateRoster = group.KeepsOwnRecord();
-        var isMember = thread?.Viewer?.Profile.RoleIn(group) is not null;
+        var isMember = threadWatch?.Viewer?.Profile.RoleIn(group) is not null;
         return mayHavePrivateRoster && isMember;
     }
 
@@ -161,19 +161,19 @@ public sealed partial class Discussion : LiveComponent
     private ShownDiscussion Snapshot(DiscussionModel current)
     {
         // A Debater is the reader, with the means to send commands to the thread.
-        var debater = new Debater(current.Viewer, Latest: LatestView, Execute: SendCommand) { Refusals = current.RowState.Refusals };
+        var debater = new Debater(current.Viewer, LatestView, Execute: SendCommand) { Refusals = current.RowState.Refusals };
         var isForAllMembers = current.View.Head!.Readers == Readers.AllMembers;
         return new ShownDiscussion(current, debater, this)
         {
-            State = thread!.State,
-            Here = here,
-            RowsInMarkup = rows.DrawnByBlazor,
-            RowChannel = channel?.Id,
+            State = threadWatch!.State,
+            Here = whoIsHere,
+            BlazorRows = rows.BlazorRows,
+            RowChannel = rowChannel?.Id,
             Meeting = Meeting,
             Recusal = recusalRefusal,
-            MustConfirmRevealingMembership = isForAllMembers && ownGroup?.View?.Privacy.MustAsk(Me, Thread) == true,
+            MustConfirmRevealingMembership = isForAllMembers && ownGroup?.View?.Privacy.MustConfirmRevealing(Me, Thread) == true,
         };
     }
 
-    private ThreadView LatestView() => thread!.View ?? ThreadView.Blank(Thread.Stream);
+    private ThreadView LatestView() => threadWatch!.View ?? ThreadView.Blank(Thread.Stream);
 }

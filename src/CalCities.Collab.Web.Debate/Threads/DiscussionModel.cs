@@ -14,7 +14,7 @@ internal sealed class DiscussionModel
     /// <summary>With more posts than this, the first is off screen for someone who is reading the latest.</summary>
     private const int PostsOnAScreen = 4;
 
-    private readonly bool isPage;
+    private readonly bool isOnOwnPage;
 
     /// <summary>The range of posts that is on the page while no filter is set.</summary>
     private PostWindow unfilteredWindow;
@@ -29,26 +29,26 @@ internal sealed class DiscussionModel
     /// <summary>The cards and notes that appear between posts, each with the post that it follows.</summary>
     private (PostId After, PostInsert Insert)[] inserts = [];
 
-    /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
-    /// <param name="latest">How many of the latest posts the discussion opens with.</param>
-    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readVersions, bool isPage, int latest)
+    /// <param name="isOnOwnPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
+    /// <param name="initialPostCount">How many of the latest posts the discussion opens with.</param>
+    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readVersions, bool isOnOwnPage, int initialPostCount)
     {
         View = view;
         Viewer = viewer;
         this.today = today;
         this.readVersions = readVersions;
-        this.isPage = isPage;
+        this.isOnOwnPage = isOnOwnPage;
         HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
         IsLong = view.Posts.Count > PostsOnAScreen;
-        var hasReadNothing = readVersions.Runs.IsEmpty;
+        var hasReadNothing = readVersions.IsEmpty();
         OpensOnOverview = IsLong && hasReadNothing && !HasWritten;
-        unfilteredWindow = PostWindow.AtEnd(view.Posts.Count, latest);
+        unfilteredWindow = PostWindow.AtEnd(view.Posts.Count, initialPostCount);
         Unread = new UnreadPosts(view, readVersions, viewer.Member, unfilteredWindow.From);
-        if (isPage && Unread.FirstNew is { } firstUnread)
+        if (isOnOwnPage && Unread.FirstNew is { } firstUnread)
             unfilteredWindow.Include(IndexOf(view.Find(firstUnread)!));
 
-        var withoutRights = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, Opened: []);
-        RowState = withoutRights.WithRights(viewer.Profile, view, isPage);
+        var withoutRights = new ReaderRowState(viewer.Member, RowRights.None, Unread.FirstNew, Opened: []);
+        RowState = withoutRights.WithRights(viewer.Profile, view, isOnOwnPage);
         PlaceInserts();
     }
 
@@ -59,21 +59,23 @@ internal sealed class DiscussionModel
     public Viewer Viewer { get; private set; }
 
     /// <summary>The reader's own state in the posts' rows: her rights, the parts that she has opened, and her refusals.</summary>
-    public PostReader RowState { get; private set; }
+    public ReaderRowState RowState { get; private set; }
 
     public UnreadPosts Unread { get; }
     public bool HasWritten { get; private set; }
     public PostFilter Filter { get; private set; } = PostFilter.None;
+
+    /// <summary>What meetings have done with this discussion's motions. Null until that has loaded.</summary>
     public ThreadProgress? Progress { get; private set; }
 
-    /// <summary>True if there was more than a screen of posts when the visit began. If not, staff's analysis is on top.</summary>
+    /// <summary>True if there was more than a screen of posts when the visit began.</summary>
     public bool IsLong { get; }
 
     /// <summary>True on her first visit to a long discussion. A phone then shows the state of the argument before its posts.</summary>
     public bool OpensOnOverview { get; }
 
-    /// <summary>True after she presses "If amended", or "Oppose" where others have named conditions. A list of conditions opens.</summary>
-    public bool AsksConditions { get; set; }
+    /// <summary>The list of conditions for supporting the bill opens when she presses "If amended", or "Oppose" if it has any.</summary>
+    public bool IsConditionsListOpen { get; set; }
 
     /// <summary>What the reader has asked to turn into a motion.</summary>
     public ProposalSource? Proposing { get; private set; }
@@ -85,7 +87,7 @@ internal sealed class DiscussionModel
     public bool IsEndInSight { get; set; } = true;
 
     /// <summary>True if the reader may take a stance. People who serve the group without a vote may not.</summary>
-    public bool TakesStance => ThreadRights.MayTakeStance(Viewer.Profile, View.Head!.Group);
+    public bool MayTakeStance => ThreadRights.MayTakeStance(Viewer.Profile, View.Head!.Group);
 
     public Stance OwnStance => View.StanceForPostBy(Viewer);
 
@@ -102,17 +104,19 @@ internal sealed class DiscussionModel
     public string? Apply(ThreadView newView, Viewer newViewer, DateOnly day)
     {
         var added = NewPosts.Between(View, newView);
-        var hasNonPostChanges = newView.LastNonPostVersion != View.LastNonPostVersion || newViewer != Viewer;
+        var needsFullRedraw = newView.LastFullRedrawVersion != View.LastFullRedrawVersion || newViewer != Viewer;
         View = newView;
         Viewer = newViewer;
         today = day;
 
         HasWritten |= added.HasOneBy(Viewer.Member);
-        unfilteredWindow.Follow(View.Posts.Count, isEndInSight: IsEndInSight && !IsFiltered);
-        filtered?.Follow(View, IsEndInSight);
-        if (hasNonPostChanges || added.HasQuestion)
-            RowState = RowState.WithRights(Viewer.Profile, View, isPage);
-        if (hasNonPostChanges)
+        unfilteredWindow.TakeInNewPosts(View.Posts.Count, isEndInSight: IsEndInSight && !IsFiltered);
+        filtered?.TakeInNewPosts(View, IsEndInSight);
+
+        // A new question may be one whose answer she has the right to mark.
+        if (needsFullRedraw || added.HasQuestion)
+            RowState = RowState.WithRights(Viewer.Profile, View, isOnOwnPage);
+        if (needsFullRedraw)
             PlaceInserts();
         return added.AnnouncementFor(Viewer.Member);
     }
@@ -156,11 +160,11 @@ internal sealed class DiscussionModel
     /// <summary>Marks posts as read. Returns true if fewer posts are unread now.</summary>
     public bool MarkRead(Versions seen)
     {
-        readVersions = readVersions.With(seen.Runs);
+        readVersions = readVersions.Union(seen);
         return Unread.MarkRead(seen);
     }
 
-    public void Propose(Voting.MotionWords words) => Proposing = new() { Words = words };
+    public void OpenProposalForm(Voting.MotionWords words) => Proposing = new() { Words = words };
 
     public void SetProgress(ThreadProgress progress)
     {
@@ -190,12 +194,11 @@ internal sealed class DiscussionModel
         };
     }
 
-    /// <summary>Shows the outcome of a button's command.</summary>
-    public void Note(AnsweredPress answered)
+    public void ShowPressOutcome(AnsweredPress answered)
     {
         var refusal = answered.Refusal;
         if (answered.Command is ThreadCommand.SetStance pressed)
-            AsksConditions = refusal is null && HasConditionsToOffer(pressed.Stance);
+            IsConditionsListOpen = refusal is null && HasConditionsToOffer(pressed.Stance);
         SetRefusal(answered.Press.Subject ?? "", refusal);
     }
 
@@ -208,33 +211,34 @@ internal sealed class DiscussionModel
         return new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
         {
             Stance = StanceAfterEdit(post, draft.Stance),
+
+            // The edit is refused unless the post still has the revision that the draft was written against.
             Revision = draft.Replaces,
         };
     }
 
     /// <summary>A recorded edit closes its form, and a new post brings the latest posts onto the page. A reply moves nothing.</summary>
-    /// <param name="latest">How many of the latest posts are shown at least.</param>
-    public void NoteDraft(Draft draft, PostId? edited, Outcome outcome, int latest)
+    public void ShowDraftOutcome(Draft draft, PostId? edited, Outcome outcome, int latestPostsToShow)
     {
         DraftRefusal = (outcome as Outcome.Refused)?.Refusal;
         if (outcome is not Outcome.Recorded)
             return;
 
         if (edited is null && draft.InReplyTo is null)
-            ShowLatest(latest);
+            ShowLatest(latestPostsToShow);
         if (edited is { } post && RowState.Form == (post, RowForm.Edit))
             CloseForm();
     }
 
-    /// <summary>The stance that the editor offers to put on her post: her current one if the post shows another, or else None.</summary>
+    /// <summary>If her post shows an earlier stance, its editor has a checkbox for her present one. None means no checkbox.</summary>
     public Stance StanceToOfferFor(PostView post)
     {
-        var isOutOfDate = post.Stance != Stance.Question && post.Stance != OwnStance;
-        return isOutOfDate ? OwnStance : Stance.None;
+        var showsEarlierStance = !IsQuestion(post) && post.Stance != OwnStance;
+        return showsEarlierStance ? OwnStance : Stance.None;
     }
 
     /// <summary>Gives others' posts a button with which the chair of a meeting recognizes their writers.</summary>
-    public void OfferFloor(bool isOffered)
+    public void ShowGiveFloorButtons(bool isOffered)
     {
         if (RowState.GivesFloor != isOffered)
             RowState = RowState with { GivesFloor = isOffered };
@@ -248,6 +252,8 @@ internal sealed class DiscussionModel
         var refusals = refusal is null ? RowState.Refusals.Remove(subject) : RowState.Refusals.SetItem(subject, refusal);
         RowState = RowState with { Refusals = refusals };
     }
+
+    private static bool IsQuestion(PostView post) => post.Stance == Stance.Question;
 
     /// <summary>Posts are numbered from 1, and a window counts from 0.</summary>
     private static int IndexOf(PostView post) => post.Number - 1;
@@ -265,20 +271,25 @@ internal sealed class DiscussionModel
         return stance == Stance.IfAmended || (stance == Stance.Against && haveOthersNamedAny);
     }
 
-    /// <summary>An edited post keeps its stance, unless she chose another. Null for a question, or if she takes no stance.</summary>
-    private Stance? StanceAfterEdit(PostId id, Stance chosen)
+    /// <summary>The stance that an edit gives its post. Null changes nothing, for a question or a writer who may take no stance.</summary>
+    /// <param name="checkedStance">The stance of the editor's checkbox, or None if that isn't checked.</param>
+    private Stance? StanceAfterEdit(PostId id, Stance checkedStance)
     {
-        if (!TakesStance || View.Find(id) is not { Stance: not Stance.Question } post)
+        var post = View.Find(id);
+        if (post is null || IsQuestion(post) || !MayTakeStance)
             return null;
+        if (checkedStance == Stance.None)
+            return post.Stance;
 
-        var isNewStanceChosen = chosen != Stance.None && chosen == StanceToOfferFor(post);
-        return isNewStanceChosen ? chosen : post.Stance;
+        // She may have changed her stance again since she checked the box.
+        var isStillOffered = checkedStance == StanceToOfferFor(post);
+        return isStillOffered ? checkedStance : post.Stance;
     }
 
     /// <summary>Puts the cards of motions and polls, and notes of events, between the posts. Unchanged inserts aren't redrawn.</summary>
     private void PlaceInserts()
     {
-        var newInserts = isPage ? PostInsert.In(View, Progress?.Results ?? []).ToArray() : [];
+        var newInserts = isOnOwnPage ? PostInsert.In(View, Progress?.Results ?? []).ToArray() : [];
         if (newInserts.SequenceEqual(inserts))
             return;
 

@@ -20,5 +20,5 @@ public sealed record InMeeting(MeetingId Meeting, DateTimeOffset Since, Immutabl
     public StanceTally StancesIn(ThreadView view) => StanceTally.Of(view, Present);
 
     /// <summary>How many posts were written since the item was called.</summary>
-    public int NewIn(ThreadView view) => view.Posts.Count - 1 - view.Posts.FindLastIndex(post => post.At < Since);
+    public int CountPostsSinceItemCalled(ThreadView view) => view.Posts.Count - 1 - view.Posts.FindLastIndex(post => post.At < Since);
 }

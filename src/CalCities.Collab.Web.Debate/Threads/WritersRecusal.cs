@@ -12,7 +12,7 @@ public static class WritersRecusal
         foreach (var meeting in sitting)
         {
             var known = await grains.GrainOf(meeting.Stream).GetFact();
-            if (known.Fact is not RoomFact room || !room.Recusals.Any(item => item.Members.Contains(writer)))
+            if (known.Fact is not MeetingSessionFact room || !room.Recusals.Any(item => item.Members.Contains(writer)))
                 continue;
             if (await grains.FactOf(id) is not { } thread)
                 return null;

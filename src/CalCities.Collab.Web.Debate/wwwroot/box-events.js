@@ -9,15 +9,15 @@ const closeMentionsAfterMs = 200;
 
 /** Stops an input that would make the text too long even to be kept as a draft. @param {WritingBox} box @param {InputEvent} event */
 function refuseTooMuchText(box, event) {
-    const { maxPosted, maxSaved } = box.settings;
+    const { maxPostLength, maxDraftLength } = box.settings;
     const { textLength, selectionStart, selectionEnd } = box.view.textarea;
     const addedLength = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
     const newLength = textLength - (selectionEnd - selectionStart) + addedLength;
-    if (newLength <= maxSaved) return;
+    if (newLength <= maxDraftLength) return;
 
     event.preventDefault();
-    const advice = `A post holds ${maxPosted.toLocaleString('en-US')}: paste less, or link to it.`;
-    box.view.say(`That would be more than ${maxSaved.toLocaleString('en-US')} characters. ${advice}`);
+    const advice = `A post holds ${maxPostLength.toLocaleString('en-US')}: paste less, or link to it.`;
+    box.view.say(`That would be more than ${maxDraftLength.toLocaleString('en-US')} characters. ${advice}`);
 }
 
 /** Returns a listener that hands keys to the open list of mentions, and posts on Ctrl+Enter. @param {WritingBox} box */
@@ -55,11 +55,11 @@ export function listenTo(box, signal) {
     }
 
     // A browser may report each line of a paste, so typing is taken in once a frame, and when the page is hidden or closed.
-    on(textarea, 'input', () => box.syncInNextFrame());
-    on(root, 'change', () => box.syncDraftFromFields());
-    on(document, 'visibilitychange', () => box.syncDraftFromFields());
+    on(textarea, 'input', () => box.readFieldsInNextFrame());
+    on(root, 'change', () => box.readFields());
+    on(document, 'visibilitychange', () => box.readFields());
     on(window, 'pagehide', () => {
-        box.syncDraftFromFields();
+        box.readFields();
         box.saver.save();
     });
 
@@ -72,8 +72,8 @@ export function listenTo(box, signal) {
     on(window, 'presses', () => box.draw());
     on(document, 'rowschanged', () => {
         box.draw();
-        const isDraftAmongPosts = !!document.getElementById(`post-${box.draft.key}`);
-        if (isDraftAmongPosts) box.clearIfPostedElsewhere();
+        const isDraftAmongPosts = !!document.getElementById(`post-${box.draft.current.key}`);
+        if (isDraftAmongPosts) box.sender.emptyBoxIfPostedElsewhere();
     });
 
     // pause.js fires 'beforeresume' as a paused page wakes up. The old Composer ended with the old circuit.

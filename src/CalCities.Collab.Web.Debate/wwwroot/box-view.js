@@ -21,17 +21,23 @@ export class BoxView {
 
     get text() { return this.textarea.value; }
 
-    /** The text that the hub rendered into the box. */
-    get serverText() { return this.textarea.defaultValue; }
+    /** The saved draft's text, which the hub rendered into the box. */
+    get textAtPageLoad() { return this.textarea.defaultValue; }
 
     get stance() { return this.checkbox?.checked ? this.checkbox.value : 'None'; }
+
+    /** "Post", "Save" or "Start the discussion". */
+    get postButtonLabel() { return this.postButton.textContent; }
+
+    /** The stream of the discussion around the box. */
+    get stream() { return this.root.closest('[data-stream]')?.getAttribute('data-stream') ?? ''; }
 
     get hasFocus() { return document.activeElement === this.textarea; }
 
     get isUploading() { return !!this.find('[data-uploading]'); }
 
-    /** True for the box below a discussion's posts, and false for an edit or a first post. */
-    get isInDock() { return !!this.root.closest('.dock'); }
+    /** Only the box below a discussion lists waiting posts above itself. An edit or a first post waits in its box. */
+    get hasListOfWaitingPosts() { return !!this.root.closest('.dock'); }
 
     /**
      * The group and readers that the writer sees the post going to. A form's own fields for them are read first, because
@@ -47,8 +53,8 @@ export class BoxView {
     /** Text that was typed before the scripts loaded goes after the draft's text. @param {import('./post-draft.js').Draft} draft */
     showStartingDraft(draft) {
         const { textarea, checkbox } = this;
-        const hasTyped = this.text !== this.serverText;
-        if (draft.text !== this.serverText) textarea.value = hasTyped ? `${draft.text}\n${this.text}` : draft.text;
+        const hasTyped = this.text !== this.textAtPageLoad;
+        if (draft.text !== this.textAtPageLoad) textarea.value = hasTyped ? `${draft.text}\n${this.text}` : draft.text;
 
         // The caret moves to the end of the text, unless the writer is already typing.
         if (textarea.textLength && !this.hasFocus) textarea.selectionStart = textarea.textLength;
@@ -69,7 +75,7 @@ export class BoxView {
      * @param {number} maxLength
      */
     draw(draft, waiting, maxLength) {
-        showWaiting(this.find('.waiting'), waiting.postsSetAside);
+        showWaiting(this.find('.waiting'), waiting.postsAboveBox);
         showFiles(this.find('.attached'), draft.files);
         showLength(this.find('[data-part="count"]'), this.textarea, draft.text.length, maxLength);
         showCitation(this.find('.cited'), draft.citation);
@@ -106,6 +112,8 @@ export class BoxView {
         const { top, bottom } = this.root.getBoundingClientRect();
         const isSticky = getComputedStyle(this.root.parentElement ?? this.root).position === 'sticky';
         const isInView = top >= 0 && bottom <= innerHeight;
+
+        // Scrolling to a sticky box that is already in view would move the page to its end.
         if (!isSticky || !isInView) this.root.scrollIntoView({ block: 'nearest' });
     }
 

@@ -17,9 +17,9 @@ export function boxAround(element) {
     // The live page's box takes over the draft from the prerendered page's box.
     earlier?.stop();
     const wasPrerendered = !!earlier?.view.root.closest('#first-look');
-    const box = new WritingBox(root, wasPrerendered ? earlier?.draft : undefined);
+    const box = new WritingBox(root, wasPrerendered ? earlier?.draft.current : undefined);
     boxes.set(place, box);
-    if (box.lostText) offerLostText(place, box.lostText);
+    if (box.draft.lostText) offerLostText(place, box.draft.lostText);
     return box;
 }
 
@@ -29,8 +29,9 @@ function offerLostText(place, text) {
         const box = boxes.get(place);
         if (!box) return;
 
-        box.syncDraftFromFields();
-        box.replaceDraft({ ...box.draft, text: `${box.draft.text}\n\n${text}` });
+        box.readFields();
+        const draft = box.draft.current;
+        box.draft.replaceWith({ ...draft, text: `${draft.text}\n\n${text}` });
     }
 
     const beginning = text.trim().replace(/^(.{60}).+/su, '$1 …');
@@ -44,7 +45,7 @@ const focusFileButton = box => box.view.find('[type="file"]').focus({ preventScr
 /** @param {HTMLElement} button Its value is the file's hash. */
 function detach(button) {
     const box = boxAround(button);
-    box.replaceFile(button.getAttribute('value') ?? '');
+    box.detach(button.getAttribute('value') ?? '');
     box.view.announce('Removed');
     focusFileButton(box);
 }
@@ -58,7 +59,7 @@ export const actions = {
     preview: button => boxAround(button).preview(),
     takeBack: button => boxAround(button).takeBack(button.getAttribute('value')),
     postAgain: button => boxAround(button).postAgain(),
-    uncite: button => boxAround(button).cite(null),
+    uncite: button => boxAround(button).removeCitation(),
     format: button => format(boxAround(button).view.textarea, button.dataset.format ?? ''),
     detach,
 };
@@ -73,9 +74,9 @@ export async function connect(root, composer) {
     const box = root && boxAround(root);
     box?.connect(composer);
     return {
-        attach: (/** @type {import('./post-draft.js').AttachedFile} */ file) => box?.replaceFile(file.hash, file),
+        attach: (/** @type {import('./post-draft.js').AttachedFile} */ file) => box?.attach(file),
         focusFiles: () => box && focusFileButton(box),
-        forget: () => box?.discardDraft(),
+        forget: () => box?.deleteDraft(),
         stop: () => box?.stop(),
     };
 }

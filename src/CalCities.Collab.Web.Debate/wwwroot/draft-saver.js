@@ -61,11 +61,11 @@ export class DraftSaver {
         this.savedRevision = savedRevision;
     }
 
-    get isSaved() { return this.savedRevision === this.box.draft.revision; }
+    get isSaved() { return this.savedRevision === this.box.draft.current.revision; }
 
-    /** Treats the present revision as saved, because the draft is being discarded. */
+    /** Treats the present revision as saved, because the draft is being deleted. */
     skipCurrentRevision() {
-        this.savedRevision = this.box.draft.revision;
+        this.savedRevision = this.box.draft.current.revision;
     }
 
     /** Saves when the writer pauses, and every few seconds during steady typing. */
@@ -82,7 +82,7 @@ export class DraftSaver {
         this.lastTryAt = performance.now();
 
         // The Composer collects the parts of only one text at a time, so no draft is handed over while a post may be on its way.
-        if (box.waiting.isEmpty) await this.trySave(box.draft);
+        if (box.waiting.isEmpty) await this.trySave(box.draft.current);
         this.isSaving = false;
 
         if (!this.isSaved) {
@@ -91,7 +91,7 @@ export class DraftSaver {
         }
 
         // The hub has the draft, so the device's copy is deleted. Otherwise the copy would reappear after a post from another device.
-        if (box.waiting.isEmpty) box.localCopy.removeCopy();
+        if (box.waiting.isEmpty) box.draft.localCopy.removeCopy();
     }
 
     /** @param {Draft} draft */

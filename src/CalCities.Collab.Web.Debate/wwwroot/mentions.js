@@ -1,14 +1,14 @@
 // Names after an @ in a writing box: arrows choose, Enter or Tab takes, Escape closes.
 import { debounce, call } from './circuit.js';
 
-/** A name that is taken goes into `box`, and with its member's id into `known`. */
-export function suggestNames({ box, list, liveRegion, owner, known, onPicked, warn }) {
+/** A name that is taken goes into `box`, and with its member's id into `pickedPeople`. */
+export function suggestNames({ box, list, liveRegion, owner, pickedPeople, onPicked, warn }) {
     let people = [], at = -1, asked = 0;
     const scheduleSuggestions = debounce(120, ask);
 
     function beginning() {
         const match = /(?:^|[\s(])@([^@\n]{0,40})$/u.exec(box.value.slice(0, box.selectionStart));
-        return match && ![...known.keys()].some(name => match[1].startsWith(name)) ? match[1] : null;
+        return match && ![...pickedPeople.keys()].some(name => match[1].startsWith(name)) ? match[1] : null;
     }
 
     async function ask() {
@@ -60,7 +60,7 @@ export function suggestNames({ box, list, liveRegion, owner, known, onPicked, wa
         const person = people[index];
         const end = box.selectionStart;
         const start = end - beginning().length;
-        if (!person.cannotRead) known.set(person.name, person.id);
+        if (!person.cannotRead) pickedPeople.set(person.name, person.id);
         box.setRangeText(`${person.name} `, start, end, 'end');
         close();
         onPicked();

@@ -15,12 +15,13 @@ import { newId } from './press-queue.js';
  */
 
 /**
+ * Browsers have drafts stored in this form, so its properties keep their names.
  * @typedef {object} Draft
  * @property {string} key The hub makes the post's id from this, so a draft that is sent twice is posted once.
- * @property {number} revision A number that grows with each change of the draft. It is 0 until the first change.
+ * @property {number} revision When the draft last changed, in milliseconds. It is 0 until the first change.
  * @property {string} text
- * @property {string} stance The box has one check box. In a new post it means "Question", and in an edit it is the writer's
- *   present stance, such as "For". This is that value if it is checked, and "None" otherwise.
+ * @property {string} stance "None" if the box's checkbox is unchecked. Otherwise it is "Question" in a new post, or the writer's
+ *   present stance, such as "For", in an edit.
  * @property {[string, string][]} known The name and id of each person who was picked for a mention.
  * @property {Citation | null} citation
  * @property {AttachedFile[]} files
@@ -37,6 +38,12 @@ export const blankDraft = key => ({ key, text: '', stance: 'None', known: [], ci
 
 /** @param {Draft} draft */
 export const wasEverChanged = draft => draft.revision > 0;
+
+/** @param {Draft} draft */
+export const isReply = draft => !!draft.citation?.replyTo;
+
+/** The next press of Post confirms a draft's warning. @param {Draft} draft @param {string | undefined} warning @returns {Draft} */
+export const withWarning = (draft, warning) => ({ ...draft, asked: warning });
 
 /** A revision is taken from the clock, so that drafts from two devices can be compared. @param {Draft} draft */
 export const nextRevision = draft => Math.max(Date.now(), draft.revision + 1);
@@ -57,17 +64,7 @@ export function chooseStartingDraft(serverDraft, localDraft) {
 }
 
 /** @param {AttachedFile[]} files @param {AttachedFile[]} unwanted */
-const withoutFiles = (files, unwanted) => files.filter(file => !unwanted.some(other => other.hash === file.hash));
-
-/**
- * Makes what is in the box a new post, after the one that was sent: it gets a new key, and keeps only the files attached since.
- * @param {Draft} sent
- * @param {Draft} current
- * @returns {Draft}
- */
-export function nextDraftAfter(sent, current) {
-    return { ...current, key: newKey(), files: withoutFiles(current.files, sent.files), asked: undefined };
-}
+export const withoutFiles = (files, unwanted) => files.filter(file => !unwanted.some(other => other.hash === file.hash));
 
 /** Joins two drafts, with the second one's text below the first one's. @param {Draft} first @param {Draft} second */
 export function joinDrafts(first, second) {
@@ -81,7 +78,7 @@ export function joinDrafts(first, second) {
 const lettersOf = text => text.normalize().replace(/[\s\p{C}]/gu, '');
 
 /** @param {string} postedText @param {string} text */
-export const isPostedAs = (postedText, text) => lettersOf(postedText) === lettersOf(text);
+export const isSameText = (postedText, text) => lettersOf(postedText) === lettersOf(text);
 
 /** @param {string} postedText @param {string} text */
 export const postBeginsWith = (postedText, text) => lettersOf(postedText).startsWith(lettersOf(text));
@@ -94,10 +91,12 @@ export function isCorrectionOf(text, sent) {
     return keptCount * 2 > sentWords.length;
 }
 
-/** Why a draft can't be posted, or "". @param {Draft} draft @param {{ maxPosted: number, maxFiles: number }} limits */
-export function findProblem({ text, files }, { maxPosted, maxFiles }) {
+/** Why a draft can't be posted, or "". @param {Draft} draft @param {{ maxPostLength: number, maxFiles: number }} limits */
+export function findProblem({ text, files }, { maxPostLength, maxFiles }) {
     if (!text.trim()) return 'This post is empty. Write a few words.';
-    if (text.length > maxPosted) return `A post holds ${maxPosted.toLocaleString('en-US')} characters. Shorten it, or send it as two.`;
+
+    const limit = maxPostLength.toLocaleString('en-US');
+    if (text.length > maxPostLength) return `A post holds ${limit} characters. Shorten it, or send it as two.`;
     if (files.length > maxFiles) return `A post can have up to ${maxFiles} files. Remove the others.`;
     return '';
 }

@@ -1,31 +1,31 @@
 // Sends a writing box's waiting posts to its Composer on the server, one at a time, and acts on each answer.
-// waiting-posts.js explains what it means for a post to be "in the box" or "set aside".
+// Each draft has a random key, and the hub records at most one post for a key. So a post can safely be sent again.
+// A waiting post is either still in the box ('inBox'), or is listed above the box: because it has to wait ('setAside'), or because the
+// writer replaced its text ('typedOver').
 import { call } from './circuit.js';
 import { callWithDraft } from './draft-saver.js';
-import { isPostedAs, newKey } from './post-draft.js';
-import { isLate } from './press-queue.js';
-import { isSetAside } from './waiting-posts.js';
+import { isSameText, isReply, newKey, postBeginsWith, withWarning, withoutFiles } from './post-draft.js';
+import { isExpired } from './press-queue.js';
 
 /** @typedef {import('./post-draft.js').Draft} Draft */
-/** @typedef {import('./waiting-posts.js').QueuedPost} QueuedPost */
+/** @typedef {import('./press-queue.js').Press} Press */
+/** @typedef {import('./waiting-posts.js').WaitingPost} WaitingPost */
 
 /**
  * The hub's answer to a press of Post (PostAnswer.cs).
  * @typedef {object} PostAnswer
- * @property {string} key The key that the draft has from now on. The hub records at most one post for each key.
- * @property {string | null} refusal Null if the post was recorded.
- * @property {boolean} [isUnsure] True if the hub can't tell yet whether the post was recorded.
- * @property {boolean} [isWarning] True if the refusal is only a warning, which the next press confirms.
+ * @property {'Posted' | 'Refused' | 'Warned' | 'Unknown'} result "Warned" is a refusal that the next press overrides.
+ * @property {string} refusal Why it was not posted.
+ * @property {string} key The key for the draft from now on. It is a new one if the old one has made a post.
  */
 
-/** The warning for a draft to remember, if the answer is one. @param {PostAnswer} answer */
-const warningIn = answer => (answer.isWarning && answer.refusal) || undefined;
+/** @type {PostAnswer} */
+const noAnswer = { result: 'Unknown', refusal: '', key: '' };
 
 export class PostSender {
     /** @param {import('./writing-box.js').WritingBox} box */
     constructor(box) {
         this.box = box;
-        this.buttonLabel = box.view.postButton.textContent;
 
         /** The verb for messages, as in "Not posted yet". */
         this.postedOrSaved = box.settings.isEdit ? 'saved' : 'posted';
@@ -34,118 +34,126 @@ export class PostSender {
     /** Starts sending, and returns a function that stops it. */
     connect() {
         return this.box.waiting.queue.connect(async presses => {
-            const isFinished = await this.send(presses[0]);
-            const answeredCount = isFinished ? 1 : 0;
+            const canLeaveQueue = await this.send(presses[0]);
+            const answeredCount = canLeaveQueue ? 1 : 0;
             return answeredCount;
         });
     }
 
-    /** Returns true if the post can leave the queue. @param {import('./press-queue.js').Press} press */
+    /** Returns true if the post can leave the queue. @param {Press} press */
     async send(press) {
         const { box } = this;
-        box.syncDraftFromFields();
 
-        /** @type {QueuedPost} */
+        /** @type {WaitingPost} */
         const post = press.command;
-        const draft = isSetAside(post) ? post.draft : box.draft;
+        box.readFields();
+        const isStillWanted = this.isStillWanted(press);
+        const request = isStillWanted ? callWithDraft(box.composer, post.draft, 'Post', post.audience) : this.askIfPosted(post.draft);
 
-        // A press is stale if it is very old, or the writer has changed the text since. It must then not post anything.
-        const hasTextChanged = post.revision !== draft.revision || !!post.isReplaced;
-        const isStale = isLate(press) || hasTextChanged;
-        const request = isStale ? this.askIfPosted(post) : callWithDraft(box.composer, draft, 'Post', post.audience);
+        /** @type {PostAnswer} */
+        const answer = await request.catch(() => noAnswer);
 
-        /** @type {PostAnswer | null} */
-        const answer = await request.catch(() => null);
-        box.syncDraftFromFields();
-        if (!answer || answer.isUnsure) {
-            this.showUnreachable(isStale);
+        // The writer may have typed during the call, which can change the post's state.
+        box.readFields();
+        if (answer.result === 'Unknown') {
+            this.showUnreachable(isStillWanted);
             return false;
         }
 
-        // Check again: the post may have been set aside during the call.
-        if (isSetAside(post)) {
-            if (!answer.refusal) return true;
-            this.markRefused(post, answer.refusal, answer);
-            return false;
+        if (post.state === 'inBox') {
+            if (answer.result === 'Posted') this.removeFromBox(post.draft, answer.key);
+            else this.showRefusalInBox(answer);
+            return true;
         }
 
-        if (answer.refusal) this.showRefusalInBox(answer.refusal, answer);
-        else this.finishPostInBox(post, post.pressed ?? draft, answer.key);
-        return true;
+        if (answer.result === 'Posted') return true;
+        this.blockQueue(post, answer);
+        return false;
     }
 
-    /**
-     * Finds out whether an earlier try of a stale press arrived.
-     * @param {QueuedPost} post
-     * @returns {Promise<PostAnswer>}
-     */
-    async askIfPosted(post) {
-        // A press that an earlier release stored may have no key of its own.
-        const key = post.key ?? this.box.draft.key;
-
-        // The hub answers with the text that was posted, with '' if none was, or with null if it can't tell yet.
-        const postedText = await call(this.box.composer, 'TextPostedUnder', key);
-        if (postedText === null) return { key, refusal: null, isUnsure: true };
-
-        // A key that has made a post is used up.
-        const nextKey = postedText ? newKey() : key;
-        if (isPostedAs(postedText, post.text)) return { key: nextKey, refusal: null };
-
-        const earlier = postedText ? ' An earlier version was.' : '';
-        const refusal = `This text was not ${this.postedOrSaved}.${earlier} Check it, then press ${this.buttonLabel} again.`;
-        return { key: nextKey, refusal };
+    /** False if the press is very old, or the writer has changed its text since. It must then not post anything. @param {Press} press */
+    isStillWanted(press) {
+        const { state } = press.command;
+        if (isExpired(press) || state === 'typedOver') return false;
+        return state === 'setAside' || this.box.waiting.isQueuedUnchanged(this.box.draft.current);
     }
 
-    /** @param {boolean} isStale */
-    showUnreachable(isStale) {
+    /** Finds out whether an earlier try arrived, without sending the draft again. @param {Draft} draft @returns {Promise<PostAnswer>} */
+    async askIfPosted(draft) {
+        const { isStillSending, postedText } = await call(this.box.composer, 'LookUpPost', draft.key);
+        if (isStillSending) return noAnswer;
+
+        const notPosted = `This text was not ${this.postedOrSaved}.`;
+        const advice = `Check it, then press ${this.box.view.postButtonLabel} again.`;
+        if (postedText === null) return { result: 'Refused', refusal: `${notPosted} ${advice}`, key: draft.key };
+        if (isSameText(postedText, draft.text)) return { result: 'Posted', refusal: '', key: newKey() };
+        return { result: 'Refused', refusal: `${notPosted} An earlier version was. ${advice}`, key: newKey() };
+    }
+
+    /** @param {boolean} isStillWanted */
+    showUnreachable(isStillWanted) {
         const { box } = this;
-        box.setAsideIfWaiting();
+        box.moveWaitingPostAboveBox();
         if (!box.view.root.isConnected || !box.waiting.postInBox) return;
 
-        const advice = isStale
-            ? `Press ${this.buttonLabel} to send this text`
-            : 'Keep this page open, and your text goes out when it is back';
+        const advice = isStillWanted
+            ? 'Keep this page open, and your text goes out when it is back'
+            : `Press ${box.view.postButtonLabel} to send this text`;
         box.view.say(`Not ${this.postedOrSaved} yet: the hub can’t be reached. ${advice}.`);
     }
 
-    /**
-     * A refused post stays first in the queue, so that later posts wait until the writer deals with it.
-     * @param {QueuedPost & { draft: Draft }} post @param {string} refusal @param {PostAnswer} answer
-     */
-    markRefused(post, refusal, answer) {
-        post.key = answer.key;
-        post.refusal = refusal;
-        post.draft = { ...post.draft, key: answer.key, asked: warningIn(answer) };
+    /** A refused post above the box stays there, and later posts wait behind it. @param {WaitingPost} post @param {PostAnswer} answer */
+    blockQueue(post, answer) {
+        const warning = answer.result === 'Warned' ? answer.refusal : undefined;
+        post.draft = withWarning({ ...post.draft, key: answer.key }, warning);
+        this.box.waiting.queue.block(answer.refusal);
 
-        // A later post that is still in the box now has to wait too.
-        this.box.setAsideIfWaiting();
+        // If another post was pressed meanwhile, it now has to wait too.
+        this.box.moveWaitingPostAboveBox();
     }
 
-    /** The text stays in the box. @param {string} refusal @param {PostAnswer} answer */
-    showRefusalInBox(refusal, answer) {
-        const { box } = this;
-        if (answer.isWarning) box.draft = { ...box.draft, asked: refusal };
-        if (answer.key !== box.draft.key) box.reviseDraft({ key: answer.key });
-        box.view.say(refusal);
+    /** The text stays in the box. @param {PostAnswer} answer */
+    showRefusalInBox(answer) {
+        const { draft, view } = this.box;
+        if (answer.result === 'Warned') draft.setWarning(answer.refusal);
+        if (answer.key !== draft.current.key) draft.change({ key: answer.key });
+        view.say(answer.refusal);
     }
 
-    /** Empties the box, unless the writer has typed on. @param {QueuedPost} post @param {Draft} sent @param {string} nextKey */
-    finishPostInBox(post, sent, nextKey) {
+    /** What the writer has typed or attached since her press stays, as her next draft. @param {Draft} posted @param {string} nextKey */
+    removeFromBox(posted, nextKey) {
         const { box } = this;
-        const hasChanged = box.draft.revision !== post.revision;
-
-        // A file that was attached while the post was on its way stays for the next one.
-        const sentHashes = sent.files.map(file => file.hash);
-        const filesAddedSince = box.draft.files.filter(file => !sentHashes.includes(file.hash));
-        const hasTypedOn = box.draft.text !== post.text;
-        if (hasTypedOn) {
-            box.reviseDraft({ key: nextKey, files: filesAddedSince });
+        const inBox = box.draft.current;
+        const newFiles = withoutFiles(inBox.files, posted.files);
+        if (inBox.text === posted.text) {
+            box.empty(nextKey);
+            if (newFiles.length) box.draft.change({ files: newFiles });
+            if (!box.settings.isEdit) box.view.fire('posted', { post: posted.key, isReply: isReply(posted) });
         } else {
-            box.clearAfterPost(nextKey);
-            if (filesAddedSince.length) box.reviseDraft({ files: filesAddedSince });
+            box.draft.change({ key: nextKey, files: newFiles });
         }
 
+        const wasChangedAfterPress = inBox.revision !== posted.revision;
         const note = `Your text is ${this.postedOrSaved} as you submitted it, without your later changes.`;
-        box.view.say(hasChanged ? note : '');
+        box.view.say(wasChangedAfterPress ? note : '');
+    }
+
+    /** Another tab or device may have posted the box's draft. If text was added here, the box keeps it as a new draft. */
+    async emptyBoxIfPostedElsewhere() {
+        const { box } = this;
+        if (box.waiting.postInBox) return;
+
+        const { key } = box.draft.current;
+        const lookup = await call(box.composer, 'LookUpPost', key).catch(() => null);
+        if (!lookup?.postedText) return;
+
+        // During the call, the writer may have started another draft or pressed Post.
+        if (key !== box.draft.current.key || box.waiting.postInBox) return;
+
+        const { text, textAtPageLoad } = box.view;
+        const wasChangedHere = text !== textAtPageLoad;
+        const isAllPosted = postBeginsWith(lookup.postedText, text);
+        if (wasChangedHere && !isAllPosted) box.draft.change({ key: newKey() });
+        else box.empty(newKey());
     }
 }

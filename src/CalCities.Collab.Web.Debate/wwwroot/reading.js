@@ -1,6 +1,6 @@
 // Tells a discussion which posts were read: those on the screen at two looks in a row, not what flew by, and nothing above or below.
 import { call } from './circuit.js';
-import { resendEvery } from './press-queue.js';
+import { resendEveryMs } from './press-queue.js';
 
 const lookEvery = 600;
 
@@ -35,7 +35,7 @@ export function markReading(room, posts, owner, lowerEdge) {
         const seen = untold.splice(0);
         if (!seen.length) return;
         toldAt = performance.now();
-        call(owner, 'MarkPostsRead', seen).catch(() => setTimeout(() => seen.forEach(number => read.delete(number)), resendEvery));
+        call(owner, 'MarkPostsRead', seen).catch(() => setTimeout(() => seen.forEach(number => read.delete(number)), resendEveryMs));
     }
 
     /** The numbers of the posts of which half, or some lines, can be seen. */

@@ -1,115 +1,121 @@
-// The posts of one writing box that wait in its queue of presses.
-//
-// A post that was just pressed is "in the box": its text stays there until the hub answers, and there is at most one such post.
-// In a discussion, a post that has to wait longer is "set aside": it takes its draft along and is listed above the box, so that the
-// writer can start the next one. A refused post that is set aside blocks the queue until she sends it again or takes it back.
+// The posts of one writing box that wait in its queue of presses until the hub has answered them.
 import { storageKeys } from './drafts.js';
 import { queueAt } from './press-queue.js';
 
 /** @typedef {import('./post-draft.js').Draft} Draft */
+/** @typedef {import('./press-queue.js').Press} Press */
 
 /**
- * @typedef {object} QueuedPost
- * @property {string} key The draft's key at the press.
- * @property {number} revision The draft's revision at the press.
- * @property {string} text The draft's text at the press.
- * @property {string} [audience] The readers that the page named at the press.
- * @property {Draft} [draft] The post's own draft. Only a post that is set aside has one.
- * @property {Draft} [pressed] A copy of the box's draft at the press, which setAsideReplaced needs. Only the post in the box has one.
- * @property {boolean} [isReplaced] True if the writer replaced the text before the hub answered. post-sender.js won't resend it then.
- * @property {string} [refusal] Why the hub refused the post.
+ * Where a waiting post is shown.
+ *   inBox      It was just pressed, and its text is still in the box. At most one post is in this state.
+ *   setAside   It has to wait longer, so it is listed above the box, and the writer can start the next one.
+ *   typedOver  It is listed above the box because the writer replaced its text. She may have meant to cancel it, so it is not sent
+ *              again unless she asks for that.
+ * @typedef {'inBox' | 'setAside' | 'typedOver'} PostState
  */
 
-/** @param {QueuedPost} post @returns {post is QueuedPost & { draft: Draft }} */
-export const isSetAside = post => !!post.draft;
+/**
+ * @typedef {object} WaitingPost
+ * @property {PostState} state
+ * @property {Draft} draft The draft as it was when the writer pressed Post.
+ * @property {string} [audience] The readers that the page named then.
+ */
+
+/**
+ * Converts a press that an earlier release stored to the current format. In the old format, only a post above the box had a `draft`.
+ * @param {Press} press
+ * @param {Draft} draftInBox
+ */
+function upgrade(press, draftInBox) {
+    const old = press.command;
+    if (old.state) return;
+
+    if (old.draft) {
+        press.refusal = old.refusal;
+        press.command = { state: old.isReplaced ? 'typedOver' : 'setAside', draft: old.draft, audience: old.audience };
+    } else {
+        const draft = { ...draftInBox, key: old.key ?? draftInBox.key, revision: old.revision, text: old.text };
+        press.command = { state: 'inBox', draft, audience: old.audience };
+    }
+}
+
+/** @param {Press} press */
+const isInBox = press => press.command.state === 'inBox';
 
 export class WaitingPosts {
-    /** @param {string} place The box's name among the queues. */
-    constructor(place) {
-        this.queue = queueAt(place);
+    /** @param {string} queueName Such as "member:thread". @param {Draft} draftInBox */
+    constructor(queueName, draftInBox) {
+        this.queue = queueAt(queueName);
+        for (const press of this.queue.waiting) upgrade(press, draftInBox);
     }
 
-    /** @returns {QueuedPost[]} */
-    get posts() { return this.queue.waiting.map(press => press.command); }
+    get isEmpty() { return this.queue.waiting.length === 0; }
 
-    get isEmpty() { return this.posts.length === 0; }
+    /** @returns {WaitingPost | undefined} */
+    get postInBox() { return this.queue.waiting.find(isInBox)?.command; }
 
-    get postInBox() { return this.posts.find(post => !isSetAside(post)); }
+    /** The drafts that are listed above the box, each with its refusal if it has one. */
+    get postsAboveBox() {
+        const presses = this.queue.waiting.filter(press => !isInBox(press));
+        return presses.map(press => ({ draft: press.command.draft, refusal: press.refusal }));
+    }
 
-    get postsSetAside() { return this.posts.filter(isSetAside); }
-
-    get isBlocked() { return !!this.posts[0]?.refusal; }
-
-    /** True if an edit of a post in this discussion is queued. Its queue's key is this one's, a slash and the post's id. */
+    /** True if an edit of a post in this discussion is queued. An edit is stored under "<this queue's key>/<post id>". */
     get hasUnsentEdit() { return storageKeys(`${this.queue.key}/`).length > 0; }
 
     /** True if this draft is the post in the box, and hasn't changed since the press. @param {Draft} draft */
-    isQueuedUnchanged(draft) { return this.postInBox?.revision === draft.revision; }
+    isQueuedUnchanged(draft) { return this.postInBox?.draft.revision === draft.revision; }
 
-    /** Links this queue with that of a stream's buttons, so that both are sent in the order pressed. @param {string} stream */
-    pairWith(stream) {
+    /** Has posts and the discussion's buttons, such as Agree, sent in the order in which they were pressed. @param {string} stream */
+    shareOrderWithButtonsOf(stream) {
         const buttonQueue = queueAt(stream);
         this.queue.pairedQueue = buttonQueue;
         buttonQueue.pairedQueue = this.queue;
     }
 
-    unpair() {
+    stopSharingOrder() {
         const buttonQueue = this.queue.pairedQueue;
         if (buttonQueue?.pairedQueue === this.queue) buttonQueue.pairedQueue = null;
     }
 
     /** Queues a draft as the post in the box. @param {Draft} draft @param {string | undefined} audience @param {boolean} isEdit */
     add(draft, audience, isEdit) {
-        const { key, revision, text } = draft;
-        const command = { key, revision, text, audience, pressed: draft };
         this.dropPostInBox();
 
         // The queue remembers the current page with each press, to lead the writer back there if she leaves before it is sent.
         // An edit is never sent after its page was left, so it names no page.
+        const command = { state: 'inBox', draft, audience };
         const press = isEdit ? { command, name: 'Your edit', page: '' } : { command, name: 'Your post' };
         this.queue.add(press);
     }
 
-    /** @param {QueuedPost} post @param {Draft} draft */
-    setAside(post, draft) {
-        post.draft = draft;
-        post.pressed = undefined;
+    /** @param {WaitingPost} post @param {PostState} state */
+    setState(post, state) {
+        post.state = state;
         this.queue.save();
     }
 
-    /**
-     * Sets aside a post whose text the writer has replaced. She may have meant to cancel it, so it is marked as replaced.
-     * @param {QueuedPost} post
-     * @param {Draft} draft
-     */
-    setAsideReplaced(post, draft) {
-        post.isReplaced = true;
-        this.setAside(post, draft);
-    }
-
     dropPostInBox() {
-        this.queue.store(this.queue.waiting.filter(press => isSetAside(press.command)));
+        this.queue.remove(this.queue.waiting.filter(isInBox));
     }
 
-    dropAll() {
-        this.queue.store([]);
-    }
-
-    /** Removes a post that is set aside, and returns its draft. Returns null if the post is being sent. @param {string | null} key */
+    /** Removes a post from above the box, and returns its draft. Returns null if the post is being sent. @param {string | null} key */
     remove(key) {
         const { queue } = this;
-        const press = queue.waiting.find(one => one.command.key === key);
-        const isOnItsWay = queue.isSending && press === queue.waiting[0];
-        if (!press || isOnItsWay) return null;
+        const press = queue.waiting.find(one => one.command.draft.key === key);
+        const isBeingSent = queue.isSending && press === queue.waiting[0];
+        if (!press || isBeingSent) return null;
 
-        queue.store(queue.waiting.filter(one => one !== press));
+        queue.remove([press]);
         return /** @type {Draft} */ (press.command.draft);
     }
 
-    /** Makes the refused post at the head of the queue a new press. @param {string | undefined} audience */
-    unblock(audience) {
-        const [refused, ...others] = this.queue.waiting;
-        const command = { ...refused.command, refusal: undefined, isReplaced: false, audience };
-        this.queue.store([{ ...refused, at: Date.now(), command }, ...others]);
+    /** Sends the refused post that blocks the queue again, to the readers that the page names now. @param {string | undefined} audience */
+    sendRefusedAgain(audience) {
+        /** @type {WaitingPost} */
+        const post = this.queue.waiting[0].command;
+        post.state = 'setAside';
+        post.audience = audience;
+        this.queue.unblock();
     }
 }

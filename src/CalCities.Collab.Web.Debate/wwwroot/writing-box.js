@@ -1,23 +1,35 @@
-// The writing box. It owns the draft, and works before the page is live. Its parts are:
-//   box-view.js        reads and writes its elements
-//   box-events.js      calls it for typing, keys and clicks
+// The writing box: what happens when the writer types, attaches, replies or presses Post. It works before the page is live.
+//   box-draft.js       holds the draft
+//   box-view.js        reads and writes the box's elements
+//   box-events.js      calls this class for typing, keys and clicks
 //   draft-saver.js     saves the draft on the hub
-//   waiting-posts.js   keeps the posts that wait for the hub, which are either "in the box" or "set aside" above it
-//   post-sender.js     sends those posts
+//   waiting-posts.js   keeps the posts that wait for the hub, either in the box or listed above it
+//   post-sender.js     sends those posts, and acts on the hub's answers
 //
-// After a press of Post, the text stays in the box until the hub answers. If the writer changes it meanwhile, the press is stale:
-// post-sender.js no longer sends it, and she has to press again.
+// After a press of Post, the text stays in the box until the hub answers. If the hub can't be reached, the post moves to a list above
+// the box ('setAside'). It also moves there if the writer types a new text over it ('typedOver'). A refused post in that list blocks
+// those behind it.
+import { BoxDraft } from './box-draft.js';
 import { listenTo } from './box-events.js';
 import { BoxView } from './box-view.js';
 import { call, connection } from './circuit.js';
 import { DraftSaver, callWithDraft } from './draft-saver.js';
-import { storedDraft } from './drafts.js';
 import { suggestNames } from './mentions.js';
-import * as drafts from './post-draft.js';
+import { blankDraft, findProblem, isCorrectionOf, isReply, joinDrafts, newKey, wasEverChanged, withoutFiles } from './post-draft.js';
 import { PostSender } from './post-sender.js';
 import { WaitingPosts } from './waiting-posts.js';
 
 /** @typedef {import('./post-draft.js').Draft} Draft */
+
+/**
+ * @typedef {object} BoxSettings BoxSettings.cs describes each of these.
+ * @property {string} place
+ * @property {boolean} isEdit
+ * @property {number} maxPostLength
+ * @property {number} maxDraftLength
+ * @property {number} maxFiles
+ * @property {Omit<Draft, 'text'>} saved
+ */
 
 const signalTypingEveryMs = 2000;
 
@@ -29,45 +41,26 @@ export class WritingBox {
     stopSending = () => { };
     typingSignaledAt = -Infinity;
 
-    /** The id of the animation frame in which the draft will be updated, or 0 if none is requested. */
+    /** The id of the animation frame in which the fields will be read, or 0 if none is requested. */
     pendingFrame = 0;
 
     /** @param {HTMLElement} root @param {Draft} [prerenderedDraft] The draft of this box in the prerendered page. */
     constructor(root, prerenderedDraft) {
-        // Composer.razor.cs writes the settings. `saved` is the hub's draft, except for its text, which is in the textarea.
-        const { saved, ...settings } = JSON.parse(root.dataset.settings ?? '');
-        /** @type {{ place: string, isEdit: boolean, maxPosted: number, maxSaved: number, maxFiles: number }} */
-        this.settings = settings;
+        /** @type {BoxSettings} */
+        this.settings = JSON.parse(root.dataset.settings ?? '');
         this.view = new BoxView(root);
-        this.localCopy = storedDraft(`draft ${settings.place}`);
-        this.waiting = new WaitingPosts(settings.place);
+        this.draft = new BoxDraft(this.view, this.settings, prerenderedDraft);
+        this.waiting = new WaitingPosts(this.settings.place, this.draft.current);
         this.sender = new PostSender(this);
-        this.saver = new DraftSaver(this, saved.revision);
-
-        // New posts and the discussion's stance buttons are sent in the order in which they were pressed.
-        const stream = root.closest('[data-stream]')?.getAttribute('data-stream') ?? '';
-        if (!settings.isEdit) this.waiting.pairWith(stream);
-
-        const serverDraft = { ...saved, text: this.view.serverText };
-        const { draft, lostText } = drafts.chooseStartingDraft(serverDraft, prerenderedDraft ?? this.localCopy.read());
-        this.draft = draft;
-
-        /** This tab's text, if a newer draft from elsewhere has overwritten it. composer.js offers it back. */
-        this.lostText = lostText;
-
-        /** The ids of the people who were picked for a mention, by name. @type {Map<string, string>} */
-        this.pickedPeople = new Map([...saved.known, ...draft.known]);
-
-        this.view.showStartingDraft(draft);
+        this.saver = new DraftSaver(this, this.settings.saved.revision);
         this.mentionList = this.createMentionList();
-        this.syncDraftFromFields();
+        this.draft.onChange = () => this.onDraftChanged();
+
+        this.readFields();
         this.draw();
         listenTo(this, this.listening.signal);
-
-        if (settings.isEdit) this.startEditing();
-        if (this.waiting.hasUnsentEdit) {
-            this.view.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
-        }
+        if (this.settings.isEdit) this.startEdit();
+        else this.startNewPost();
     }
 
     /** The list of names that is suggested after an @. */
@@ -76,20 +69,28 @@ export class WritingBox {
             box: this.view.textarea,
             list: this.view.find('[role="listbox"]'),
             liveRegion: this.view.liveRegion,
-            known: this.pickedPeople,
+            pickedPeople: this.draft.pickedPeople,
             owner: () => this.composer,
-            onPicked: () => this.syncDraftFromFields(),
+            onPicked: () => this.readFields(),
             warn: (/** @type {string} */ sentence) => this.view.say(sentence),
         });
     }
 
-    startEditing() {
+    startNewPost() {
+        // New posts and the discussion's stance buttons are sent in the order in which they were pressed.
+        this.waiting.shareOrderWithButtonsOf(this.view.stream);
+        if (this.waiting.hasUnsentEdit) {
+            this.view.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
+        }
+    }
+
+    startEdit() {
         // The focus waits until rows.js has put the row in place.
         queueMicrotask(() => this.view.focus());
-        if (drafts.wasEverChanged(this.draft)) this.view.say('Your unsaved edit is restored. Press Save, or Cancel to discard it.');
+        if (wasEverChanged(this.draft.current)) this.view.say('Your unsaved edit is restored. Press Save, or Cancel to discard it.');
 
         // An edit is not sent after a reload, since the post may have been edited elsewhere.
-        if (!this.waiting.isEmpty) this.waiting.dropAll();
+        if (!this.waiting.isEmpty) this.waiting.queue.clear();
     }
 
     /** @param {import('./circuit.js').Owner} composer */
@@ -100,46 +101,55 @@ export class WritingBox {
         this.saver.saveSoon();
         this.mentionList.scheduleSuggestions();
 
-        const hasUnsentDraft = drafts.wasEverChanged(this.draft) && this.waiting.isEmpty;
+        const hasUnsentDraft = wasEverChanged(this.draft.current) && this.waiting.isEmpty;
         if (!hasUnsentDraft) return;
 
         // She may have typed before the page was live, when others couldn't be told.
         if (!this.saver.isSaved) this.signalTyping();
-        this.clearIfPostedElsewhere();
+        this.sender.emptyBoxIfPostedElsewhere();
     }
 
     stop() {
         this.composer = null;
-        this.syncDraftFromFields();
+        this.readFields();
         this.stopSending();
-        this.waiting.unpair();
+        this.waiting.stopSharingOrder();
         connection.onReconnect.delete(this.saver.saveSoon);
         this.listening.abort();
     }
 
     draw() {
-        this.view.draw(this.draft, this.waiting, this.settings.maxPosted);
+        this.view.draw(this.draft.current, this.waiting, this.settings.maxPostLength);
     }
 
-    syncInNextFrame() {
-        this.pendingFrame ||= requestAnimationFrame(() => this.syncDraftFromFields());
+    readFieldsInNextFrame() {
+        this.pendingFrame ||= requestAnimationFrame(() => this.readFields());
     }
 
-    /** Takes what was typed or checked into the draft, stores it, and tells others that the writer is typing. */
-    syncDraftFromFields() {
+    /** Takes what was typed or checked into the draft. Typing is read once a frame, so whatever uses the draft calls this first. */
+    readFields() {
         cancelAnimationFrame(this.pendingFrame);
         this.pendingFrame = 0;
         const { text, stance } = this.view;
-        if (text === this.draft.text && stance === this.draft.stance) return;
+        if (text === this.draft.current.text && stance === this.draft.current.stance) return;
 
-        this.setAsideIfReplaced(text);
+        this.setAsideIfTypedOver(text);
 
         // Typing clears the message, unless the text is still too long or its post is still waiting.
-        const isWithinLimit = text.length <= this.settings.maxPosted;
+        const isWithinLimit = text.length <= this.settings.maxPostLength;
         if (isWithinLimit && !this.waiting.postInBox) this.view.say('');
-        this.reviseDraft({ text, stance });
+        this.draft.change({ text, stance });
         this.mentionList.scheduleSuggestions();
         if (performance.now() - this.typingSignaledAt > signalTypingEveryMs) this.signalTyping();
+    }
+
+    onDraftChanged() {
+        // Changing the draft of a waiting post stops that post from being sent. If it is on its way already, it is posted without the
+        // change, and post-sender.js says so.
+        const mustPressAgain = !!this.waiting.postInBox && !this.waiting.queue.isSending;
+        if (mustPressAgain) this.view.say(`Press ${this.view.postButtonLabel} again to send it with your changes.`);
+        this.draw();
+        this.saver.saveSoon();
     }
 
     signalTyping() {
@@ -147,115 +157,96 @@ export class WritingBox {
         call(this.composer, 'OnTyping').catch(() => { });
     }
 
-    /** Makes a new revision of the draft, and stores it. @param {Partial<Draft>} changes */
-    reviseDraft(changes) {
-        this.draft = { ...this.draft, ...changes, known: [...this.pickedPeople], revision: drafts.nextRevision(this.draft) };
-        this.localCopy.write(this.draft);
-
-        // This change makes a waiting press stale. If it is being sent right now, post-sender.js says so when the hub answers.
-        const isPostNowStale = !!this.waiting.postInBox && !this.waiting.queue.isSending;
-        if (isPostNowStale) this.view.say(`Press ${this.sender.buttonLabel} again to send it with your changes.`);
-        this.draw();
-        this.saver.saveSoon();
+    /** A file that is attached twice is listed once. @param {import('./post-draft.js').AttachedFile} file */
+    attach(file) {
+        this.readFields();
+        const others = withoutFiles(this.draft.current.files, [file]);
+        this.draft.change({ files: [...others, file] });
     }
 
-    /** Puts another draft into the box, without storing it. @param {import('./post-draft.js').DraftContent} content */
-    loadDraft(content) {
-        this.draft = { ...content, revision: this.draft.revision };
-        this.pickedPeople.clear();
-        for (const [name, id] of content.known) this.pickedPeople.set(name, id);
-        this.view.setFields(content.text, content.stance);
+    /** @param {string} hash */
+    detach(hash) {
+        this.readFields();
+        const files = this.draft.current.files.filter(file => file.hash !== hash);
+        this.draft.change({ files });
     }
 
-    /** Puts another draft into the box, and stores it. @param {import('./post-draft.js').DraftContent} content */
-    replaceDraft(content) {
-        this.loadDraft(content);
-        this.reviseDraft({ text: content.text });
-    }
-
-    /** Removes the draft from this browser, and stops saving it. */
-    discardDraft() {
-        this.syncDraftFromFields();
-        this.saver.skipCurrentRevision();
-        this.localCopy.remove();
-        this.waiting.dropPostInBox();
-    }
-
-    /** Removes the file with this hash, and adds the given ones. @param {string} hash @param {Draft['files']} added */
-    replaceFile(hash, ...added) {
-        this.syncDraftFromFields();
-        const others = this.draft.files.filter(file => file.hash !== hash);
-        this.reviseDraft({ files: [...others, ...added] });
-    }
-
-    /**
-     * Sets or removes the post that the draft replies to or quotes. A reply is still a reply after a quote is added.
-     * @param {import('./post-draft.js').Citation | null} citation
-     */
+    /** Makes the draft a reply to a post, or has it quote one. @param {import('./post-draft.js').Citation} citation */
     cite(citation) {
-        // The citation is for the next post, so a post that still waits in the box makes way.
-        if (citation) this.setAsideIfWaiting();
-        const earlierReplyTo = this.draft.citation?.replyTo;
-        this.reviseDraft({ citation: citation ? { replyTo: earlierReplyTo, ...citation } : null });
+        this.readFields();
+
+        // The citation is for the next post, so an unchanged post that waits in the box makes way.
+        this.moveWaitingPostAboveBox();
+
+        // A reply is still a reply after a quote is added.
+        const replyTo = citation.replyTo ?? this.draft.current.citation?.replyTo;
+        this.draft.change({ citation: { ...citation, replyTo } });
+        this.view.focus();
+    }
+
+    removeCitation() {
+        this.draft.change({ citation: null });
         this.view.focus();
     }
 
     preview() {
-        this.syncDraftFromFields();
-        const request = callWithDraft(this.composer, this.draft, 'Preview');
+        this.readFields();
+        const request = callWithDraft(this.composer, this.draft.current, 'Preview');
         request.catch(() => this.view.say('The preview needs a connection. Your text is kept.'));
     }
 
     /** Queues the draft. If it is queued already, it is sent again now. */
     post() {
-        this.syncDraftFromFields();
-        if (this.waiting.isQueuedUnchanged(this.draft)) {
+        this.readFields();
+        const draft = this.draft.current;
+        if (this.waiting.isQueuedUnchanged(draft)) {
             this.waiting.queue.deliver();
             return;
         }
 
         const uploadProblem = this.view.isUploading ? 'A file is still being attached. When it is listed, press Post again.' : '';
-        const problem = drafts.findProblem(this.draft, this.settings) || uploadProblem;
+        const problem = findProblem(draft, this.settings) || uploadProblem;
         this.view.say(problem);
         if (problem) return;
 
-        this.localCopy.write(this.draft);
-        this.waiting.add(this.draft, this.view.audience, this.settings.isEdit);
+        this.draft.storeInBrowser();
+        this.waiting.add(draft, this.view.audience, this.settings.isEdit);
 
         // On "posting" the page scrolls to its end, where a new post appears. Someone who replies stays where she is reading.
-        const isReply = !!this.draft.citation?.replyTo;
-        if (!isReply) this.view.fire('posting');
-        if (connection.isDown || this.waiting.isBlocked) this.setAsideIfWaiting();
+        if (!isReply(draft)) this.view.fire('posting');
+        if (connection.isDown || this.waiting.queue.isBlocked) this.moveWaitingPostAboveBox();
     }
 
-    /** If the draft is queued, moves it above the box and empties the box. Only the box below a discussion can do that. */
-    setAsideIfWaiting() {
+    /** Empties the box for the next post. A post that she has changed since her press stays, as it will be pressed again. */
+    moveWaitingPostAboveBox() {
         const post = this.waiting.postInBox;
-        if (!post || !this.waiting.isQueuedUnchanged(this.draft) || !this.view.isInDock) return;
+        if (!post || !this.view.hasListOfWaitingPosts) return;
+        if (!this.waiting.isQueuedUnchanged(this.draft.current)) return;
 
-        this.waiting.setAside(post, this.draft);
-        this.replaceDraft(drafts.blankDraft(drafts.newKey()));
+        this.waiting.setState(post, 'setAside');
+        this.draft.replaceWith(blankDraft(newKey()));
         this.view.setOpen(this.view.hasFocus);
         this.view.announce('Your post waits above the writing box.');
     }
 
     /**
-     * If the writer replaces a waiting post's text with something new, the waiting post is set aside, so that its text isn't lost
+     * If the writer replaces a waiting post's text with something new, the post is listed above the box, so that its text isn't lost
      * should the hub refuse it. A mere correction of the text leaves it in the box.
      * @param {string} newText
      */
-    setAsideIfReplaced(newText) {
+    setAsideIfTypedOver(newText) {
         const post = this.waiting.postInBox;
-        if (!post?.pressed || !this.view.isInDock) return;
+        if (!post || !this.view.hasListOfWaitingPosts || isCorrectionOf(newText, post.draft.text)) return;
 
-        const draftAtPress = post.pressed;
-        if (drafts.isCorrectionOf(newText, draftAtPress.text)) return;
+        this.waiting.setState(post, 'typedOver');
 
-        this.draft = drafts.nextDraftAfter(draftAtPress, this.draft);
-        this.waiting.setAsideReplaced(post, draftAtPress);
+        // What is in the box becomes a post of its own, without the other post's key, files and warning.
+        this.draft.setWarning(undefined);
+        const files = withoutFiles(this.draft.current.files, post.draft.files);
+        this.draft.change({ key: newKey(), files });
     }
 
-    /** Takes a post that was set aside back into the box, below any text that is there. @param {string | null} key */
+    /** Takes a post from above the box back into it, below any text that is there. @param {string | null} key */
     takeBack(key) {
         const takenDraft = this.waiting.remove(key);
         if (!takenDraft) {
@@ -263,52 +254,34 @@ export class WritingBox {
             return;
         }
 
-        this.syncDraftFromFields();
-        this.setAsideIfWaiting();
-        this.replaceDraft(drafts.joinDrafts(this.draft, takenDraft));
+        this.readFields();
+        this.moveWaitingPostAboveBox();
+        this.draft.replaceWith(joinDrafts(this.draft.current, takenDraft));
         this.view.say('');
         this.view.focus();
         this.waiting.queue.deliver();
     }
 
-    /** Sends the refused post that blocks the queue again. */
+    /** Sends a refused post from above the box again. */
     postAgain() {
-        if (!this.waiting.isBlocked) return;
+        if (!this.waiting.queue.isBlocked) return;
 
-        this.waiting.unblock(this.view.audience);
         this.view.focus();
-        this.waiting.queue.deliver();
+        this.waiting.sendRefusedAgain(this.view.audience);
     }
 
-    /** Empties the box after the hub has recorded its post. @param {string} nextKey */
-    clearAfterPost(nextKey) {
-        const posted = { post: this.draft.key, isReply: !!this.draft.citation?.replyTo };
-        this.clear(nextKey);
-        if (!this.settings.isEdit) this.view.fire('posted', posted);
+    /** Deletes the draft from this browser, because it was posted or its edit was canceled. */
+    deleteDraft() {
+        this.readFields();
+        this.saver.skipCurrentRevision();
+        this.draft.removeFromBrowser();
+        this.waiting.dropPostInBox();
     }
 
-    /** Empties the box if another tab or device has posted this draft. If text was added here, the box keeps it as a new draft. */
-    async clearIfPostedElsewhere() {
-        if (this.waiting.postInBox) return;
-
-        const { key } = this.draft;
-        const postedText = await call(this.composer, 'TextPostedUnder', key).catch(() => null);
-        if (!postedText) return;
-
-        // During the call, the writer may have started another draft or pressed Post.
-        if (key !== this.draft.key || this.waiting.postInBox) return;
-
-        const { text, serverText } = this.view;
-        const wasChangedHere = text !== serverText;
-        const isAllPosted = drafts.postBeginsWith(postedText, text);
-        if (wasChangedHere && !isAllPosted) this.reviseDraft({ key: drafts.newKey() });
-        else this.clear(drafts.newKey());
-    }
-
-    /** @param {string} nextKey */
-    clear(nextKey) {
-        this.discardDraft();
-        this.loadDraft(drafts.blankDraft(nextKey));
+    /** Empties the box after its draft was posted. @param {string} nextKey The key of the next draft. */
+    empty(nextKey) {
+        this.deleteDraft();
+        this.draft.startBlank(nextKey);
         this.draw();
         this.view.say('');
         this.view.setOpen(false);

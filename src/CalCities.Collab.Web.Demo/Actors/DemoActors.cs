@@ -194,9 +194,9 @@ internal sealed class DemoActors(
             audience.StoryHearing = hearing.Id;
             await GoOn(hearing, content, moment, isDue: false, cancel);
             // The last visitor may have left in the middle of the roll.
-            for (var cues = 0; cues < MaxCuesOfRoll && await Heard(hearing) is { IsDone: false, Marks.IsEmpty: false }; cues++)
+            for (var cues = 0; cues < MaxCuesOfRoll && await Heard(hearing) is { HasReportedResult: false, Marks.IsEmpty: false }; cues++)
                 await GoOn(hearing, content, moment, isDue: true, cancel);
-            if (await Heard(hearing) is not { IsDone: true })
+            if (await Heard(hearing) is not { HasReportedResult: true })
                 return;
         }
 

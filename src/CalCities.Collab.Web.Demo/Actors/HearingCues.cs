@@ -14,8 +14,8 @@ internal static class HearingCues
     /// <param name="legislature">Null unless it is the demonstration's own: no real legislator gets a made-up vote.</param>
     public static DemoCue? Next(HearingId hearing, HearingView view, Legislators.Legislature? legislature, DemoMoment moment)
     {
-        var began = California.At(hearing.Day, view.When.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue);
-        var bill = view.UpNow ?? view.Bills.FirstOrDefault(one => one is { IsDone: false, Standing: HearingStatus.Set });
+        var began = California.At(hearing.Day, view.CorrectedSittings.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue);
+        var bill = view.UpNow ?? view.Bills.FirstOrDefault(one => one is { HasReportedResult: false, Status: HearingStatus.Set });
         var isOpen = moment.IsOpen($"/hearings/{hearing}");
         if (bill is null || view.IsCancelled || (moment.Now - began > Longest && !isOpen))
             return null;
@@ -56,12 +56,13 @@ internal static class HearingCues
 
     private static Moment Result(BillHeard bill, HearingMembers? members)
     {
-        var words = bill.Entries.Any(entry => entry.Moment.Kind == MomentKind.AmendmentAccepted) ? "Do pass as amended" : "";
+        var words = bill.Reports.Any(entry => entry.Moment.Kind == MomentKind.AmendmentAccepted) ? "Do pass as amended" : "";
         if (members is null)
             return new(MomentKind.Passed, null, null, words);
         var votes = RollMark.VotesOn(bill);
         var ayes = votes.Count(vote => vote.Ballot == Ballot.Aye);
-        var kind = votes.Length < members.All.Length ? MomentKind.OnCall : ayes < members.Needed ? MomentKind.Failed : MomentKind.Passed;
+        var result = ayes < members.AyesToPass ? MomentKind.Failed : MomentKind.Passed;
+        var kind = votes.Length < members.All.Length ? MomentKind.OnCall : result;
         return new(kind, ayes, votes.Length - ayes, kind == MomentKind.Passed ? words : "");
     }
 }

@@ -25,7 +25,7 @@ internal sealed record DemoHearing(
         var time = IsLive ? HearingWords.Time(new TimeOnly(local.Hour, local.Minute / 30 * 30)) : Time;
         var listed = new HearingCommand.Observe(
             content.Committees.First(committee => committee.Code == Committee).Name, [new(time, Room, "Bills heard in file order")],
-            [.. Bills.Select((bill, place) => new SeenBill(bill, place + 1, HearingStatus.Set, null))]);
+            [.. Bills.Select((bill, place) => new BillListing(bill, place + 1, HearingStatus.Set, null))]);
         var at = Day < content.FirstDay ? California.At(DemoCalendar.Shift(Day, -7), new(8, 0)) : content.Now;
         return ScriptedAct.Play(Acts, Stream, at).Prepend(new(at, null, Stream, listed));
     }

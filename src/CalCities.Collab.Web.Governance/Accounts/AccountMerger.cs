@@ -10,7 +10,7 @@ namespace CalCities.Collab.Accounts;
 
 /// <summary>
 /// Merges one person's two accounts. The source account is closed only after everything has moved to the target account. Each move
-/// can be repeated, so a second request finishes a merge that was interrupted.
+/// can be repeated, so a second request finishes a merge that stopped with the account still open.
 /// </summary>
 internal sealed class AccountMerger(
     ICommandDispatcher dispatcher, IGrainFactory grains, LiveTopics topics, GroupQueries groups, MeetingQueries meetings,
@@ -33,9 +33,10 @@ internal sealed class AccountMerger(
         if (sourceProfile is null || targetProfile is null)
             return plan;
 
-        var hasMoved = sourceProfile.Home != targetProfile.Home || !LocalSeat.IsSameOffice(sourceProfile.Office, targetProfile.Office);
+        var isSameCity = sourceProfile.Home == targetProfile.Home;
+        var isSameOffice = LocalSeat.IsSameOffice(sourceProfile.Office, targetProfile.Office);
         var council = await PlanCouncilSeat(sourceProfile, targetProfile);
-        return plan with { HasMoved = hasMoved, Council = council };
+        return plan with { DiffersInCityOrOffice = !isSameCity || !isSameOffice, Council = council };
     }
 
     /// <summary>Returns null once the accounts are merged and lists show it, or else the first refusal.</summary>
@@ -46,7 +47,7 @@ internal sealed class AccountMerger(
         if (refusal is not null)
             return refusal;
 
-        var seatsRefusal = await MoveSeats(plan, request, cancel);
+        var seatsRefusal = await MoveGroupSeats(plan, request, cancel);
         if (seatsRefusal is not null)
             return seatsRefusal;
 
@@ -59,7 +60,9 @@ internal sealed class AccountMerger(
         if (councilRefusal is not null)
             return councilRefusal;
 
-        var closingRefusal = await Send(plan.Source.Member, new MemberCommand.MergeInto(plan.Target.Member), request, cancel);
+        // A closed account can't be merged again, so from here on the work goes on even if the browser has left.
+        var close = new MemberCommand.MergeInto(plan.Target.Member);
+        var closingRefusal = await Send(plan.Source.Member, close, request, CancellationToken.None);
         if (closingRefusal is not null)
             return closingRefusal;
 
@@ -82,15 +85,20 @@ internal sealed class AccountMerger(
     /// <summary>The council seat follows the same rule as when a person moves from one office and city to another.</summary>
     private async Task<CouncilSeat?> PlanCouncilSeat(Profile sourceProfile, Profile targetProfile)
     {
+        // A profile's Body is the council or commission on which the person sits.
         if (sourceProfile.Body is not { } body || body == targetProfile.Body)
             return null;
 
         var city = await grains.FactOf(body.City);
         var name = LocalSeat.InWords(body.Name, city?.Name ?? sourceProfile.City);
+
+        // An account has a seat on only one body, and the target account keeps its own.
         if (targetProfile.Body is not null)
             return new CouncilSeat(body, name, LocalSeatOutcome.Ends);
 
-        var outcome = LocalSeat.After(body, (sourceProfile.Office, sourceProfile.Home), (targetProfile.Office, targetProfile.Home));
+        var oldOffice = (sourceProfile.Office, sourceProfile.Home);
+        var newOffice = (targetProfile.Office, targetProfile.Home);
+        var outcome = LocalSeat.After(body, before: oldOffice, after: newOffice);
         return new CouncilSeat(body, name, outcome);
     }
 
@@ -106,7 +114,7 @@ internal sealed class AccountMerger(
             return timingRefusal;
 
         if (plan.Council is { } seat && DecideCouncilSeat(seat, request) == LocalSeatOutcome.Unclear)
-            return seat.Undecided;
+            return seat.ChoiceNeeded;
 
         return null;
     }
@@ -135,7 +143,7 @@ internal sealed class AccountMerger(
     private static LocalSeatOutcome DecideCouncilSeat(CouncilSeat seat, MergeRequest request) =>
         seat.Outcome == LocalSeatOutcome.Unclear ? request.CouncilChoice : seat.Outcome;
 
-    private async Task<Refusal?> MoveSeats(MergePlan plan, MergeRequest request, CancellationToken cancel)
+    private async Task<Refusal?> MoveGroupSeats(MergePlan plan, MergeRequest request, CancellationToken cancel)
     {
         var command = new GroupCommand.MoveSeat(plan.Source.Member, plan.Target.Member);
         foreach (var group in plan.Groups)
@@ -151,7 +159,7 @@ internal sealed class AccountMerger(
     /// <summary>What a member follows is private, so the list is read as the source account and is shown to nobody.</summary>
     private async Task<Refusal?> MoveFollows(MergePlan plan, MergeRequest request, Profile targetProfile)
     {
-        // The suspended source account has no profile, so its follows are read with the target's.
+        // The source account may be suspended and so have no profile. Its follows are read with the target's.
         var owner = new Viewer(plan.Source.Member, targetProfile);
         var following = await topics.Read(FollowingId.Of(owner.Member), owner);
         if (following.View?.Followed is not { } followed)
@@ -165,7 +173,7 @@ internal sealed class AccountMerger(
         FollowingCommand command = new FollowingCommand.TakeOver([.. subjects], [.. choices]);
 
         var outcome = await dispatcher.Execute(MergeProgram, FollowingId.Of(plan.Target.Member), request.IdOf(command), command);
-        return await WaitForLists(outcome);
+        return await RefusalOrWaitForLists(outcome);
 
         GroupChoice ChoiceFor(string group)
         {
@@ -177,10 +185,15 @@ internal sealed class AccountMerger(
     /// <summary>The open-meeting guard must go on counting someone who still has the seat, and nobody else.</summary>
     private async Task<Refusal?> MoveCouncilSeat(MergePlan plan, MergeRequest request, CancellationToken cancel)
     {
-        if (plan.Council is not { } seat || DecideCouncilSeat(seat, request) != LocalSeatOutcome.Stays)
+        if (plan.Council is not { } seat)
             return null;
 
-        return await Send(plan.Target.Member, new MemberCommand.Sit(seat.Body), request, cancel);
+        var personKeepsSeat = DecideCouncilSeat(seat, request) == LocalSeatOutcome.Stays;
+        if (!personKeepsSeat)
+            return null;
+
+        var takeSeatCommand = new MemberCommand.Sit(seat.Body);
+        return await Send(plan.Target.Member, takeSeatCommand, request, cancel);
     }
 
     /// <summary>Sessions, email addresses and the audit are stored outside the event log, so they are changed directly.</summary>
@@ -211,11 +224,11 @@ internal sealed class AccountMerger(
         where TCommand : class, ICommand
     {
         var outcome = await dispatcher.Execute(request.Caller, to, request.IdOf(command), command, cancel);
-        return await WaitForLists(outcome);
+        return await RefusalOrWaitForLists(outcome);
     }
 
     /// <summary>Returns null once lists show a recorded command, or else why it wasn't recorded.</summary>
-    private async Task<Refusal?> WaitForLists(Outcome outcome)
+    private async Task<Refusal?> RefusalOrWaitForLists(Outcome outcome)
     {
         if (outcome is Outcome.Refused refused)
             return refused.Refusal;

@@ -9,8 +9,7 @@ namespace CalCities.Collab.Accounts;
 /// <param name="Obstacle">The meeting or vote for which the merge must wait, if any.</param>
 internal sealed record MergePlan(AccountRow Source, AccountRow Target, ImmutableArray<GroupView> Groups, Refusal? Obstacle)
 {
-    /// <summary>True if the accounts differ in office or city.</summary>
-    public bool HasMoved { get; init; }
+    public bool DiffersInCityOrOffice { get; init; }
 
     /// <summary>Null if the source has no council seat, or the target has the same one.</summary>
     public CouncilSeat? Council { get; init; }
@@ -20,7 +19,7 @@ internal sealed record MergePlan(AccountRow Source, AccountRow Target, Immutable
 internal sealed record CouncilSeat(LocalBody Body, string Name, LocalSeatOutcome Outcome)
 {
     /// <summary>The refusal for a merge in which the outcome is unclear, and staff haven't chosen one.</summary>
-    public Refusal Undecided => new("CouncilSeatUndecided", $"Choose whether this person is still on {Name}.");
+    public Refusal ChoiceNeeded => new("CouncilSeatUndecided", $"Choose whether this person is still on {Name}.");
 }
 
 /// <summary>Who asks for a merge.</summary>

@@ -53,7 +53,7 @@ public sealed record CalendarItem(string Id, int Changes, DateTimeOffset Changed
         var set = followed.Where(bill => bill.Standing == HearingStatus.Set).ToList();
         return new($"hearing-{hearing.Hearing}", (int)version, changed, hearing.IsCancelled || set.Count == 0,
             $"{string.Join(", ", (set.Count > 0 ? set : followed).Select(bill => bill.Number))}: {hearing.Committee}", California.At(hearing.Hearing.Day, hearing.Clock ?? default), hearing.Clock is null ? null : Usual,
-            string.Join("; ", view.When.Select(HearingWords.Of)), hearing.Hearing.IsFloor ? "" : HearingWords.LettersDue(hearing), $"/hearings/{hearing.Hearing}")
+            string.Join("; ", view.CorrectedSittings.Select(HearingWords.Of)), hearing.Hearing.IsFloor ? "" : HearingWords.LettersDue(hearing), $"/hearings/{hearing.Hearing}")
         { AllOf = hearing.Clock is null ? hearing.Hearing.Day : null };
     }
 

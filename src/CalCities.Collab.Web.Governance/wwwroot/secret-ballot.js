@@ -2,7 +2,7 @@
 import { makeBallot } from './belenios.js';
 import { partsOf } from './secret-parts.js';
 import { call } from './circuit.js';
-import { isLate, newId, queueAt } from './press-queue.js';
+import { isExpired, newId, queueAt } from './press-queue.js';
 
 const blank = 'choice-blank';
 const checking = 'The hub is checking your ballot. It isn’t cast yet: keep this page open.';
@@ -24,7 +24,7 @@ export function vote(root, owner, { place, election, most }) {
 
     async function send([press]) {
         const { id, ballot } = press.command;
-        if (isLate(press)) {
+        if (isExpired(press)) {
             wait('');
             refuse('Your ballot didn’t reach the hub. Mark it and cast it again.');
             return 1;

@@ -1,7 +1,6 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Live;
-using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Live.Subscriptions;
 using Microsoft.AspNetCore.Components;
 
@@ -16,17 +15,11 @@ public sealed partial class HearingReportPage : LiveComponent
     /// </summary>
     private const int MaxPositions = 60;
 
-    private readonly Sending sending = new();
-    private readonly HashSet<BillId> unfoldedBills = [];
-
-    /// <summary>The summary element of each bill's "What happened" section.</summary>
-    private readonly Dictionary<BillId, ElementReference> summaries = [];
-
     private Watch<HearingView>? watch;
     private Watch<LegislatureView>? legislature;
     private IndexWatch<HearingList>? hearingsThatDay;
     private IndexWatch<LetterRules>? rules;
-    private ImmutableArray<HearingNote> notes = [];
+    private ImmutableArray<HearingNote> myNotes = [];
 
     /// <summary>The desk is the panel of buttons for reporting on one bill.</summary>
     private HearingDesk? desk;
@@ -35,12 +28,6 @@ public sealed partial class HearingReportPage : LiveComponent
 
     /// <summary>The bill that the desk reports on.</summary>
     private BillId? deskBill;
-
-    /// <summary>The bill that gets the focus after the next rendering, because the button that was pressed in it is gone.</summary>
-    private BillId? billToFocus;
-
-    /// <summary>The number of the report that was last confirmed or taken back. The hub's answer appears below that report.</summary>
-    private int? lastChangedEntry;
 
     [Parameter, EditorRequired] public required string Id { get; set; }
 
@@ -52,9 +39,11 @@ public sealed partial class HearingReportPage : LiveComponent
     private BillHeard? UpNow => SharedHearing.Of(View).UpNow;
 
     /// <summary>The next bill that waits to be heard. Null until the hearing has its first report.</summary>
-    private BillHeard? NextBill => View.LastEntry > 0 ? View.Waiting().FirstOrDefault() : null;
+    private BillHeard? NextBill => View.LastReportNumber > 0 ? View.Waiting().FirstOrDefault() : null;
 
-    private bool IsLoading => watch is null or { View: null, State: not LiveState.Live };
+    /// <summary>True until the watch has a view or is connected. Connected without a view means that nothing is recorded yet.</summary>
+    private bool IsHearingLoading => watch is null or { View: null, State: not LiveState.Live };
+
     private bool ShowsPositions => View.Bills.Length <= MaxPositions;
     private LetterRules Rules => rules?.Result ?? LetterRules.Initial;
     private DateTimeOffset Now => Clock.GetUtcNow();
@@ -62,14 +51,7 @@ public sealed partial class HearingReportPage : LiveComponent
     private bool MayManage => watch?.Viewer is { } viewer && HearingRights.MayManage(viewer.Profile);
 
     /// <summary>True once both the hearing and the deadlines for letters have loaded. Until then, the page shows neither.</summary>
-    private bool IsKnown
-    {
-        get
-        {
-            var isHearingRead = watch is { View: not null } or { State: LiveState.Live };
-            return isHearingRead && rules?.Result is not null;
-        }
-    }
+    private bool IsFullyLoaded => !IsHearingLoading && rules?.Result is not null;
 
     /// <summary>A member reports on the hearing's day, and the next, since it may end after midnight. Staff can do so later too.</summary>
     private bool MayReport
@@ -97,39 +79,44 @@ public sealed partial class HearingReportPage : LiveComponent
                 return $"{Hearing.House} floor";
             if (View.Committee.Length > 0)
                 return $"{Hearing.House} {View.Committee}";
+
+            // The id has only the committee's code, such as "CX15". It isn't shown while the list, with the name, may still come.
             return list is null ? $"{Hearing.House} hearing" : $"{Hearing.House} {Hearing.Committee}";
         }
     }
 
-    /// <summary>Null unless staff have confirmed the committee's members for this session.</summary>
-    private HearingMembers? Members => legislature?.View is { } loaded ? HearingMembers.Of(Hearing, View, loaded.Lookup()) : null;
+    private HearingMembers? ConfirmedMembers =>
+        legislature?.View is { } loaded ? HearingMembers.Of(Hearing, View, loaded.Lookup()) : null;
 
     /// <summary>The committee's list of members, even if staff haven't confirmed it.</summary>
     private CommitteeRoster? Roster => legislature?.View is { } loaded ? HearingMembers.RosterOf(Hearing, View, loaded.Lookup()) : null;
 
     protected override async Task Follow()
     {
-        // IsReal says that the id is well formed, so that its day and house can be read.
-        if (!Hearing.IsReal)
+        if (!Hearing.IsWellFormed)
             return;
 
         var day = Hearing.Day;
         legislature = await Watch(LegislatureId.California);
         watch = await Watch(Hearing);
         rules = await WatchIndex(HearingQueries.TopicOfLetterRules, name: "all", Hearings.LetterRules, ShowToEveryone);
+
+        // Pages that ask for the same range of days share one result.
+        var dayRange = $"{day:o} {day:o}";
         hearingsThatDay = await WatchIndex(
-            HearingQueries.TopicOfAll, name: $"{day:o} {day:o}", cancel => Hearings.Between(day, day, cancel), ShowToEveryone);
+            HearingQueries.TopicOfAll, name: dayRange, cancel => Hearings.Between(day, day, cancel), ShowToEveryone);
         await ReadNotes();
+        ChooseFirstBill();
+    }
+
+    protected override void ShowChange()
+    {
+        ChooseFirstBill();
+        base.ShowChange();
     }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (billToFocus is { } bill)
-        {
-            billToFocus = null;
-            await summaries[bill].FocusAsync();
-        }
-
         if (mustFocusDesk && desk is not null)
         {
             mustFocusDesk = false;
@@ -139,18 +126,9 @@ public sealed partial class HearingReportPage : LiveComponent
 
     private static T ShowToEveryone<T>(Viewer viewer, T list) => list;
 
-    private async Task ReadNotes() => notes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
+    private async Task ReadNotes() => myNotes = await Grains.GetGrain<IHearingNotesGrain>(Me.Value).Of(Hearing);
 
-    /// <summary>To strike a report is to take it back.</summary>
-    private bool MayTakeBack(HearingEntry entry) => watch?.Viewer is { } viewer && HearingRights.MayStrike(viewer, entry);
-
-    /// <summary>A bill's reports expand when the bill comes up, and stay expanded, since someone may be writing a note there.</summary>
-    private bool IsUnfolded(BillHeard heard, BillHeard? upNow)
-    {
-        if (heard == upNow)
-            unfoldedBills.Add(heard.Bill);
-        return unfoldedBills.Contains(heard.Bill);
-    }
+    private bool MayTakeBack(HearingReport report) => watch?.Viewer is { } viewer && HearingRights.MayTakeBack(viewer, report);
 
     /// <summary>The desk starts on the bill that is up now, or else on the next bill if the hearing has begun.</summary>
     private void ChooseFirstBill()
@@ -162,28 +140,14 @@ public sealed partial class HearingReportPage : LiveComponent
         deskBill = first?.Bill;
     }
 
+    /// <summary>Why no result can be reported yet, as when the hearing hasn't begun. Null if one can.</summary>
     private Refusal? ValidateResult() => HearingResultRules.ValidateResult(View, Hearing, watch!.Viewer!.Profile, Now);
 
     private void Choose(BillId bill)
     {
-        sending.Forget();
         deskBill = bill;
         mustFocusDesk = true;
     }
 
-    private Task<Outcome> Report(CommandId id, HearingCommand command) => Execute(Hearing, id, command);
-
-    private Task Confirm(BillId bill, HearingEntry entry) =>
-        ChangeEntry(bill, entry, new HearingCommand.Confirm(entry.Entry), doneMessage: "Confirmed.");
-
-    private Task TakeBack(BillId bill, HearingEntry entry) =>
-        ChangeEntry(bill, entry, new HearingCommand.Strike(entry.Entry), doneMessage: "Taken back.");
-
-    private async Task ChangeEntry(BillId bill, HearingEntry entry, HearingCommand command, string doneMessage)
-    {
-        lastChangedEntry = entry.Entry;
-        var isRecorded = await sending.Send(command, Report, doneMessage);
-        if (isRecorded)
-            billToFocus = bill;
-    }
+    private Task<Outcome> SendCommand(CommandId id, HearingCommand command) => Execute(Hearing, id, command);
 }

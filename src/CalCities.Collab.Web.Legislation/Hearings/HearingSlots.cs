@@ -6,5 +6,5 @@ namespace CalCities.Collab.Hearings;
 public static class HearingSlots
 {
     /// <summary>Beside the button for the member's own note.</summary>
-    public sealed record MomentActions(BillHeard Heard, HearingEntry Entry, HearingNote? Note) : ISlot;
+    public sealed record MomentActions(BillHeard Heard, HearingReport Entry, HearingNote? Note) : ISlot;
 }

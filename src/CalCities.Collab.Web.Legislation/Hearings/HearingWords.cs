@@ -13,7 +13,7 @@ public static class HearingWords
     public static string Of(Moment moment) => moment.InWords();
 
     /// <summary>The same of a report; one that staff haven’t confirmed says so.</summary>
-    public static string Of(HearingEntry entry) => $"{Of(entry.Moment)}{(entry.IsConfirmed ? "" : " (reported, not confirmed)")}";
+    public static string Of(HearingReport entry) => $"{Of(entry.Moment)}{(entry.IsConfirmed ? "" : " (reported, not confirmed)")}";
 
     /// <summary>How a bill stands: its outcome, or what is going on with it. Empty where nothing is known.</summary>
     public static string LastOf(BillHeard heard)
@@ -27,7 +27,7 @@ public static class HearingWords
 
     /// <summary>Its outcome, unless the committee has taken it up again since.</summary>
     public static HearingOutcome? ResultOf(BillHeard heard) =>
-        heard.IsOfficial || heard.IsDone || heard.LastReport?.Entry == heard.Round ? heard.Outcome : null;
+        heard.HasOfficialResult || heard.HasReportedResult || heard.LastReport?.Number == heard.Round ? heard.Outcome : null;
 
     /// <summary>What became of a hearing; empty while it stands.</summary>
     public static string Of(HearingStatus standing, DateOnly? movedTo) => standing switch

@@ -16,7 +16,8 @@ internal sealed class SharedHearing
         UpNow = view.UpNow;
         Done =
         [
-            .. view.Bills.Where(heard => heard.LastReport is not null && heard != UpNow).OrderByDescending(heard => heard.LastReport!.Entry)
+            .. view.Bills.Where(heard => heard.LastReport is not null && heard != UpNow)
+                .OrderByDescending(heard => heard.LastReport!.Number)
                 .Take(MaxDone).Select(heard => (heard, HearingWords.LastOf(heard))),
         ];
     }
@@ -33,11 +34,11 @@ internal sealed class SharedHearing
     public static IReadOnlyList<(BillId Bill, string Words)> Since(HearingView known, HearingView now) => Told.Get(known, now, _ =>
     [
         .. from heard in now.Bills.Except(known.Bills)
-           let told = known.Find(heard.Bill)?.Entries ?? []
-           from entry in heard.Entries
-           where told.All(old => old.Entry != entry.Entry || (old.StruckBy is null && entry.StruckBy is not null))
-           orderby entry.Entry descending
-           let words = entry.StruckBy is null ? HearingWords.Of(entry) : $"taken back: {HearingWords.Of(entry.Moment)}"
+           let told = known.Find(heard.Bill)?.Reports ?? []
+           from entry in heard.Reports
+           where told.All(old => old.Number != entry.Number || (old.TakenBackBy is null && entry.TakenBackBy is not null))
+           orderby entry.Number descending
+           let words = entry.TakenBackBy is null ? HearingWords.Of(entry) : $"taken back: {HearingWords.Of(entry.Moment)}"
            select (heard.Bill, $"{heard.Number}: {words}"),
     ]);
 }

@@ -17,15 +17,15 @@ const rollsByRoot = new WeakMap();
 /** @param {Element} parent @param {string} selector */
 const all = (parent, selector) => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);
 
-/** The bill and the round of a sheet, as its commands name them. @param {HTMLElement} sheet */
+/** A sheet's bill and round. A bill's roll call gets a new round when it is reconsidered. @param {HTMLElement} sheet */
 const rollOf = sheet => ({ bill: sheet.dataset.bill, round: Number(sheet.dataset.round) });
 
 class HearingRoll {
     listening = new AbortController();
     pageChanges = new MutationObserver(() => this.draw());
 
-    /** It waits a little longer than shownWithinMs, so that its redraw also finds a waiting press overdue. */
-    forgetAnsweredSoon = debounce(shownWithinMs + 100, () => this.forgetAnswered());
+    /** Once the queue has been quiet for a while, answered presses are forgotten, and any that still wait are reported as overdue. */
+    refreshAfterPause = debounce(shownWithinMs + 100, () => this.forgetAnswered());
 
     /** @type {Element | null} */
     lastButton = null;
@@ -36,8 +36,8 @@ class HearingRoll {
         this.stream = stream;
         this.queue = rollQueueAt(stream);
 
-        /** The waiting commands, and the ones answered so recently that the server may not have drawn them yet. @type {any[]} */
-        this.recentCommands = this.queue.waiting.map(press => press.command);
+        /** The messages that wait, and those answered so recently that the server may not have drawn them yet. @type {any[]} */
+        this.recentMessages = this.queue.waiting.map(press => press.command);
 
         const { signal } = this.listening;
         root.addEventListener('click', event => this.takeClick(event), { signal });
@@ -49,16 +49,16 @@ class HearingRoll {
     stop() {
         this.listening.abort();
         this.pageChanges.disconnect();
-        this.forgetAnsweredSoon.stop();
+        this.refreshAfterPause.stop();
     }
 
     onQueueChanged() {
-        this.forgetAnsweredSoon();
+        this.refreshAfterPause();
         this.draw();
     }
 
     forgetAnswered() {
-        this.recentCommands = this.queue.waiting.map(press => press.command);
+        this.recentMessages = this.queue.waiting.map(press => press.command);
         this.draw();
     }
 
@@ -82,11 +82,11 @@ class HearingRoll {
         return { kind, ...this.countVotes(sheet), words: details?.value ?? '' };
     }
 
-    /** @param {string} kind @param {object} fields */
+    /** Queues a message for the hub, as Press.cs reads it. @param {string} kind @param {object} fields */
     enqueue(kind, fields) {
-        const command = { id: newId(), stream: this.stream, kind, command: fields };
-        this.recentCommands.push(command);
-        this.queue.add({ command, name: 'An entry on the roll' });
+        const message = { id: newId(), stream: this.stream, kind, command: fields };
+        this.recentMessages.push(message);
+        this.queue.add({ command: message, name: 'An entry on the roll' });
     }
 
     /**
@@ -96,8 +96,8 @@ class HearingRoll {
      */
     shownVote(sheet, row) {
         const { bill, round } = rollOf(sheet);
-        const voteCommands = this.recentCommands.filter(sent => sent.kind === markVoteKind);
-        const marks = voteCommands.map(sent => sent.command);
+        const voteMessages = this.recentMessages.filter(message => message.kind === markVoteKind);
+        const marks = voteMessages.map(message => message.command);
         const lastMark = marks.findLast(mark => mark.bill === bill && mark.round === round && mark.member === row.dataset.member);
         return lastMark?.ballot ?? row.dataset.vote;
     }
@@ -113,7 +113,7 @@ class HearingRoll {
     /** RollAnswers.razor lists each refused press. Such a press must not count again when its note is dismissed. */
     forgetRefused() {
         const refusedIds = all(this.root, '[data-refused]').map(note => note.dataset.refused);
-        this.recentCommands = this.recentCommands.filter(sent => !refusedIds.includes(sent.id));
+        this.recentMessages = this.recentMessages.filter(message => !refusedIds.includes(message.id));
     }
 
     draw() {

@@ -54,8 +54,8 @@ public sealed class MissedPresses
         if (ballot is null)
             return null;
 
-        var hasOtherVoteCounted = LostToOtherBallot(ballot) && !IsVoteOpen(view, ballot.Cast);
-        var reason = hasOtherVoteCounted ? "Your other vote counted." : ballot.Why.Sentence;
+        var didOtherBallotCount = LostToOtherBallot(ballot) && !IsVoteOpen(view, ballot.Cast);
+        var reason = didOtherBallotCount ? "Your other vote counted." : ballot.Why.Sentence;
         return $"Your “{MeetingWords.Of(ballot.Cast.Choice)}” on vote {ballot.Cast.Vote} was not recorded. {reason}";
     }
 
@@ -65,7 +65,7 @@ public sealed class MissedPresses
             return null;
 
         var (voteNumber, why) = objection;
-        var wasVoiceVote = session.Results.Any(result => result.Vote.Vote == voteNumber && result.Vote.Method == VoteMethod.Voice);
+        var wasVoiceVote = session.Votes.ResultOf(voteNumber) is { Vote.Method: VoteMethod.Voice };
         var name = wasVoiceVote ? "demand for a roll call" : "objection";
         var cameTooLate = why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow;
         if (!cameTooLate)
@@ -87,11 +87,15 @@ public sealed class MissedPresses
     /// <summary>True if someone else's objection brought the roll call, or the vote was voided or reconsidered.</summary>
     private static bool IsObjectionMoot(Session session, int voteNumber)
     {
-        var isRollCalled = session.Vote is { Method: VoteMethod.RollCall } open && open.Vote == voteNumber;
-        return isRollCalled || session.Results.Any(result => result.Vote.Vote == voteNumber && !result.Stands);
+        var isRollBeingCalled = session.Vote is { Method: VoteMethod.RollCall } open && open.Vote == voteNumber;
+        if (isRollBeingCalled)
+            return true;
+
+        var result = session.Votes.ResultOf(voteNumber);
+        return result is { Vote.Method: VoteMethod.RollCall } or { Stands: false };
     }
 
-    /// <summary>True if the hub kept another ballot of the same seat, because that ballot may be the later one.</summary>
+    /// <summary>True if the seat has a ballot that this page hadn't seen at the press, so that the hub kept that one.</summary>
     private static bool LostToOtherBallot(RefusedBallot refused) => refused.Why == MeetingRefusals.BallotStands;
 
     private static bool IsVoteOpen(MeetingView view, MeetingCommand.Cast cast) => view.Session?.Vote?.Vote == cast.Vote;

@@ -111,7 +111,7 @@ public sealed class BillsOfWeekReader(BillMoveQueries moves, HearingQueries hear
         var official = BillOutcomes.Of(bill.Bill, []);
         foreach (var (hearing, listed) in BillOutcomes.Of(bill.Bill, bill.Recent).Where(one => period.Has(one.Key.Day)))
         {
-            var settled = (await topics.Read(hearing, Anyone, cancel)).View?.Find(bill.Id)?.Settled();
+            var settled = (await topics.Read(hearing, Anyone, cancel)).View?.Find(bill.Id)?.ConfirmedOutcome();
             results.Add((hearing, settled is { Votes.IsEmpty: false } ? settled : official.GetValueOrDefault(hearing, listed)));
         }
 

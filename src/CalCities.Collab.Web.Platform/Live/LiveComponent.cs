@@ -74,14 +74,15 @@ public abstract class LiveComponent : ScriptComponent
     }
 
     /// <summary>Watches a stream for the signed-in member; asked for again, the same watch is returned.</summary>
-    protected async Task<Watch<TView>> Watch<TVisibility, TView, TEvent>(IViewedId<TVisibility, TView, TEvent> id, bool present = false)
+    protected async Task<Watch<TView>> Watch<TVisibility, TView, TEvent>(
+        IViewedId<TVisibility, TView, TEvent> id, bool announcePresence = false)
         where TVisibility : IVisibility<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
         await Subscribe(id.Stream, async () =>
         {
             if (IsPrerendering)
                 await Topics.CatchUp<TView, TEvent>(id.Stream, Gone);
-            return await Topics.Watch(id, Me, Dispatch, present && !IsPrerendering, Gone);
+            return await Topics.Watch(id, Me, Dispatch, announcePresence && !IsPrerendering, Gone);
         });
 
     /// <summary>Watches a list for the signed-in member; the same topic and name give the same watch.</summary>

@@ -37,13 +37,13 @@ public sealed class LiveTopics
 
     /// <summary>Subscribes a member to a stream, and returns when there is something to show.</summary>
     /// <param name="dispatch">Called for each change, one at a time. It runs the given refresh on the page's thread, then renders.</param>
-    /// <param name="present">Shows the member to others as here, as long as they may see the stream.</param>
+    /// <param name="announcePresence">Shows the member to others as here, as long as they may see the stream.</param>
     public async Task<Watch<TView>> Watch<TVisibility, TView, TEvent>(
-        IViewedId<TVisibility, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool present = false,
+        IViewedId<TVisibility, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool announcePresence = false,
         CancellationToken cancel = default)
         where TVisibility : IVisibility<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        await Open(id, member, dispatch, present, cancel);
+        await Open(id, member, dispatch, announcePresence, cancel);
 
     /// <summary>
     /// Subscribes a member to a list ("threads-of-bill/202520260AB831"). Pages that give the same topic and name share one result, so the
@@ -75,11 +75,12 @@ public sealed class LiveTopics
     }
 
     public async Task<StreamWatch<TVisibility, TView, TEvent>> Open<TVisibility, TView, TEvent>(
-        IViewedId<TVisibility, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool present, CancellationToken cancel)
+        IViewedId<TVisibility, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool announcePresence,
+        CancellationToken cancel)
         where TVisibility : IVisibility<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        var watch = new StreamWatch<TVisibility, TView, TEvent>(this, id.Stream, member, dispatch, present);
+        var watch = new StreamWatch<TVisibility, TView, TEvent>(this, id.Stream, member, dispatch, announcePresence);
         await watch.Start(cancel);
         return watch;
     }

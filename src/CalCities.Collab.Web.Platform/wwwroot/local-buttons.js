@@ -1,7 +1,6 @@
 // Buttons that run a script, and send nothing to the hub.
 //   data-script="./x.js"  names a module. Its start(element) is called once the element is shown.
-//   data-local="name"     on a button inside that element, calls the module's actions[name](button). On a check box, a bare
-//                         data-local lets the check box be used in the prerendered page, before the page is live.
+//   data-local="name"     on a button inside that element, calls the module's actions[name](button).
 import { notify } from './notes.js';
 
 /** @typedef {{ start(root: HTMLElement): void, actions: Record<string, (button: HTMLElement) => void> }} PageScript */
@@ -16,46 +15,48 @@ function isFullyParsed(root) {
     return !!root.nextSibling || !!root.parentElement?.nextSibling;
 }
 
-/**
- * Loads a root's module and starts it. A loaded module is used without an await, because iOS opens its keyboard only during a press.
- * @param {HTMLElement} root
- * @param {(module: PageScript) => void} [onLoaded]
- */
-async function startScript(root, onLoaded) {
-    const file = root.dataset.script ?? '';
-    if (!modules.has(file)) modules.set(file, await import(file));
+/** @param {HTMLElement} root */
+const loadedModuleOf = root => modules.get(root.dataset.script ?? '');
 
-    const module = /** @type {PageScript} */ (modules.get(file));
-    const canStart = isFullyParsed(root) && root.isConnected && !startedRoots.has(root);
-    if (canStart) {
-        startedRoots.add(root);
-        module.start(root);
-    }
-    onLoaded?.(module);
+/** @param {HTMLElement} root @returns {Promise<PageScript | null>} Null if the module couldn't be loaded. */
+async function loadModuleOf(root) {
+    const file = root.dataset.script ?? '';
+    const module = await import(file).catch(() => null);
+    if (module) modules.set(file, module);
+    return module;
+}
+
+/** @param {HTMLElement} root @param {PageScript} module */
+function startOnce(root, module) {
+    if (!isFullyParsed(root) || !root.isConnected || startedRoots.has(root)) return;
+
+    startedRoots.add(root);
+    module.start(root);
+}
+
+/** A module that fails to load is reported when one of its buttons is pressed. @param {HTMLElement} root */
+async function loadAndStart(root) {
+    const module = loadedModuleOf(root) ?? await loadModuleOf(root);
+    if (module) startOnce(root, module);
 }
 
 export function startShownScripts() {
     // #live holds the circuit's copy of the page, which is hidden until it replaces the prerendered copy.
-    for (const root of document.querySelectorAll('[data-script]:not(#live[hidden] *)')) {
-        // A script that fails to load is reported when its button is pressed.
-        startScript(/** @type {HTMLElement} */ (root)).catch(() => { });
-    }
+    for (const root of document.querySelectorAll('[data-script]:not(#live[hidden] *)')) loadAndStart(/** @type {HTMLElement} */ (root));
 }
 
-/** Runs a button's action, unless the button or the typed text has changed while its module loaded. @param {HTMLElement} button */
-export function runLocally(button) {
+/** Runs a button's action. @param {HTMLElement} button */
+export async function runLocally(button) {
     const root = /** @type {HTMLElement} */ (button.closest('[data-script]'));
     const typedText = () => root.querySelector('textarea')?.value;
     const typedAtPress = typedText();
-    const refuse = () => notify('This page is still loading, so nothing was done. Press again, or reload it.');
 
-    /** @param {PageScript} module */
-    function run(module) {
-        const actionName = button.dataset.local ?? '';
-        const isUnchanged = button.isConnected && typedText() === typedAtPress;
-        if (isUnchanged) module.actions[actionName](button);
-        else refuse();
-    }
+    // If the module is loaded already, nothing is awaited. That matters on iOS, which opens its keyboard only during a press.
+    const module = loadedModuleOf(root) ?? await loadModuleOf(root);
+    if (module) startOnce(root, module);
 
-    startScript(root, run).catch(refuse);
+    // Text that was typed while the module loaded must not be posted by the earlier press.
+    const isUnchanged = button.isConnected && typedText() === typedAtPress;
+    if (module && isUnchanged) module.actions[button.dataset.local ?? ''](button);
+    else notify('This page is still loading, so nothing was done. Press again, or reload it.');
 }

@@ -1,18 +1,18 @@
 // Carries queued commands to the hub: over the circuit to a PressReceiver, or by HTTP to PressEndpoint until there is a circuit.
 import { call, pageIsShown } from './circuit.js';
 import { notify } from './notes.js';
-import { isLate, queueAt, rollQueueAt } from './press-queue.js';
+import { isExpired, queueAt, rollQueueAt } from './press-queue.js';
 
 /**
- * A command as Press.cs reads it.
- * @typedef {object} Command
+ * What a queued press sends to the hub, as Press.cs reads it.
+ * @typedef {object} PressMessage
  * @property {string} id
  * @property {string} stream
  * @property {string} kind
  * @property {object} command The command's fields.
  * @property {string} [subject] The part of the page that the press is about.
- * @property {number} [seen] The value of data-seen (presses.js).
- * @property {string[]} [earlier] The ids of the presses that this one supersedes.
+ * @property {number} [seen] How much of the stream the page had shown at the press.
+ * @property {string[]} [earlier] The ids of the presses that this one replaces.
  * @property {string} [undoes] The id of the press that this one undoes.
  */
 
@@ -56,8 +56,9 @@ function showRefusals(presses, sentences) {
  * @param {import('./press-queue.js').Send} send
  * @returns {import('./press-queue.js').Send}
  */
-const unlessLate = send => async presses => {
-    if (!isLate(presses[0])) return send(presses);
+const unlessExpired = send => async presses => {
+    // The oldest press is first. If it hasn't expired, none has.
+    if (!isExpired(presses[0])) return send(presses);
 
     // The press counts as answered, so the queue drops it.
     showRefusals(presses, [tooLateSentence]);
@@ -81,7 +82,7 @@ export async function deliverTo(root, receiver) {
         return sentences.length;
     }
 
-    const disconnectButtons = queueAt(stream).connect(unlessLate(sendBatch));
+    const disconnectButtons = queueAt(stream).connect(unlessExpired(sendBatch));
     // A roll call's entries are sent however late they are. Each entry names its vote, so it can't be counted in another vote.
     const disconnectRoll = rollQueueAt(stream).connect(sendBatch);
 
@@ -96,11 +97,11 @@ export async function deliverTo(root, receiver) {
     return { stop };
 }
 
-/** True if the hub recorded the command. @param {Command} command */
-async function postCommand(command) {
+/** True if the hub recorded the message's command. @param {PressMessage} message */
+async function sendByHttp(message) {
     const tokenName = '__RequestVerificationToken';
     const body = new URLSearchParams({
-        press: JSON.stringify(command),
+        press: JSON.stringify(message),
         member: document.documentElement.dataset.member ?? '',
         [tokenName]: document.querySelector(`[name="${tokenName}"]`)?.getAttribute('value') ?? '',
     });
@@ -116,7 +117,7 @@ async function postCommand(command) {
 export function deliverByHttp(stream, showRecorded) {
     /** @type {import('./press-queue.js').Send} */
     async function sendFirst([press]) {
-        const isRecorded = await postCommand(press.command);
+        const isRecorded = await sendByHttp(press.command);
 
         // A refused press stays in the queue until the circuit sends it again, and its page can show why.
         if (!isRecorded) return 0;
@@ -124,6 +125,6 @@ export function deliverByHttp(stream, showRecorded) {
         return 1;
     }
 
-    const disconnect = queueAt(stream).connect(unlessLate(sendFirst));
+    const disconnect = queueAt(stream).connect(unlessExpired(sendFirst));
     addEventListener('live', disconnect);
 }

@@ -5,33 +5,32 @@ import { storedDraft, tabKeys, unansweredPrefix } from './drafts.js';
 
 /**
  * @typedef {object} Press
- * @property {any} command The command to send. If a sender sets the command's `refusal`, the queue waits until the person
- *   decides what to do.
+ * @property {any} command What is sent to the hub.
  * @property {number} at When it was pressed.
  * @property {string} [name] What messages call it, such as "Your post".
  * @property {string} [page] The URL of the page that can send the press, for a person who has left that page.
- * @property {string} [subject] What the press sets, such as one poll's answer. A press supersedes earlier presses on the same
- *   subject, and its command lists their ids as `earlier`.
+ * @property {string} [subject] What the press sets, such as one poll's answer. On the hub, it overrides earlier ones on that.
  * @property {any} [source] Data that the queuing script needs in order to show the press as waiting. The data isn't sent.
+ * @property {string} [refusal] Set by `block`: why the hub refused the press.
  */
 
 /**
  * @callback Send
  * @param {Press[]} presses The waiting presses, oldest first.
- * @returns {Promise<number>} How many presses, counted from the oldest, the hub recorded or refused.
+ * @returns {Promise<number>} How many presses, counted from the oldest, are answered and can leave the queue.
  */
 
-/** How long a queue waits before it resends an unanswered press. All durations here are in milliseconds. */
-export const resendEvery = 5000;
+/** How long a queue waits before it resends an unanswered press. */
+export const resendEveryMs = 5000;
 
 /** Someone who calls a roll goes on to the next name at once, and must soon see that an entry is stuck. */
-const resendRollEvery = 1000;
+const resendRollEveryMs = 1000;
 
 /** A page tries to reconnect for this long. Later, the person would not expect her press to be sent. */
-const giveUpAfter = 30 * 60_000;
+const giveUpAfterMs = 30 * 60_000;
 
-/** The most superseded presses that a command lists. PressKnowledge.MaxEarlier on the server has the same value. */
-const maxEarlier = 16;
+/** The most replaced presses that a command lists. PressKnowledge.MaxEarlier on the server has the same value. */
+const maxReplacedIds = 16;
 
 /** A queue's key in the browser's storage is this prefix, which has the member's id, and then the queue's place. */
 const keyPrefix = `${unansweredPrefix}${document.documentElement.dataset.member} `;
@@ -42,19 +41,16 @@ export function newId() {
     return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/**
- * True once a press is too old to send. Math.abs covers a device whose clock was set back.
- * @param {Press} press
- */
-export const isLate = press => Math.abs(Date.now() - press.at) > giveUpAfter;
+/** Senders use this to drop a press that is too old. Math.abs covers a device whose clock was set back. @param {Press} press */
+export const isExpired = press => Math.abs(Date.now() - press.at) > giveUpAfterMs;
 
 /** The presses for one place, such as a meeting's ballot or a writing box. The window gets the event "presses" at each change. */
 export class PressQueue {
-    /** The sender, which is null until one connects. @type {Send | null} */
+    /** The function that sends presses. Null until one connects. @type {Send | null} */
     send = null;
     isSending = false;
 
-    /** True if the last try got no answer, so that the same press is still next. */
+    /** True if the last try got no answer, so that the queue waits to try again. */
     isStalled = false;
 
     /**
@@ -64,29 +60,30 @@ export class PressQueue {
      */
     pairedQueue = null;
 
-    retryAfter = resendEvery;
+    retryAfterMs = resendEveryMs;
     retryTimer = 0;
 
     /** @param {string} place */
     constructor(place) {
         this.key = keyPrefix + place;
+        this.storage = storedDraft(this.key);
 
-        // An earlier release stored a single press instead of a list, and flat() below accepts both.
-        const stored = storedDraft(this.key).read() ?? [];
-        /** @type {Press[]} */
-        this.waiting = [stored].flat();
+        // An earlier release stored a single press instead of a list.
+        const stored = this.storage.read() ?? [];
 
-        /** The last command for each subject, answered or not. */
-        this.latest = new Map(this.waiting.map(press => [press.subject, press.command]));
+        /** The unanswered presses, oldest first. @type {Press[]} */
+        this.waiting = Array.isArray(stored) ? stored : [stored];
+
+        /** The last command on each subject. It is remembered after the hub has answered it. */
+        this.lastCommandBySubject = new Map(this.waiting.map(press => [press.subject, press.command]));
 
         connection.onReconnect.add(() => this.deliver());
     }
 
-    /** The press to send now. There is none while a refused press holds the queue. */
-    get next() {
-        const [first] = this.waiting;
-        return first?.command.refusal ? undefined : first;
-    }
+    get hasSender() { return this.send !== null; }
+
+    /** True while a refused press is first in the queue. Nothing is sent until that press is unblocked or removed. */
+    get isBlocked() { return !!this.waiting[0]?.refusal; }
 
     /**
      * @param {Omit<Press, 'at'>} pressed
@@ -95,18 +92,49 @@ export class PressQueue {
     add(pressed, { replacesWaiting = false } = {}) {
         const press = { at: Date.now(), page: location.pathname + location.search, ...pressed };
         if (press.subject) {
-            press.command = { ...press.command, earlier: this.earlierIds(press.subject) };
-            this.latest.set(press.subject, press.command);
+            press.command = { ...press.command, earlier: this.idsPressedOn(press.subject) };
+            this.lastCommandBySubject.set(press.subject, press.command);
         }
 
-        this.store(replacesWaiting ? [press] : [...this.waiting, press]);
+        this.waiting = replacesWaiting ? [press] : [...this.waiting, press];
+        this.save();
         this.deliver();
     }
 
-    /** The ids of the presses that a new press on this subject supersedes. @param {string} subject */
-    earlierIds(subject) {
-        const last = this.latest.get(subject);
-        return last ? [...last.earlier, last.id].slice(-maxEarlier) : [];
+    /**
+     * The ids of this page's last few commands on a subject. A new command lists them as `earlier`, so that the hub ignores
+     * an older command that arrives late.
+     * @param {string} subject
+     */
+    idsPressedOn(subject) {
+        const last = this.lastCommandBySubject.get(subject);
+        if (!last) return [];
+        return [...last.earlier, last.id].slice(-maxReplacedIds);
+    }
+
+    /** @param {Press[]} presses */
+    remove(presses) {
+        this.waiting = this.waiting.filter(press => !presses.includes(press));
+        this.save();
+    }
+
+    clear() {
+        this.remove(this.waiting);
+    }
+
+    /** Keeps the first press, which the hub has refused, until the person decides what to do with it. @param {string} refusal */
+    block(refusal) {
+        this.waiting[0].refusal = refusal;
+        this.save();
+    }
+
+    /** Sends the refused press again, as if it had just been made. */
+    unblock() {
+        const [refused] = this.waiting;
+        refused.refusal = undefined;
+        refused.at = Date.now();
+        this.save();
+        this.deliver();
     }
 
     /** Starts sending, and returns a function that stops it. @param {Send} send */
@@ -118,58 +146,49 @@ export class PressQueue {
         };
     }
 
-    /** Stores the presses again, after one of them was changed in place. */
+    /** Writes the waiting presses to the browser's storage, and tells the page that they have changed. */
     save() {
-        this.store(this.waiting);
-    }
-
-    /** Replaces the waiting presses, both here and in the browser's storage. @param {Press[]} presses */
-    store(presses) {
-        this.waiting = presses;
-
         // If the storage is full, the presses last only as long as the page. The stored list is then removed, since it is out of date.
-        const stored = storedDraft(this.key);
-        const isStored = presses.length > 0 && stored.write(presses);
-        if (!isStored) stored.remove();
-
+        const isStored = this.waiting.length > 0 && this.storage.write(this.waiting);
+        if (!isStored) this.storage.remove();
         dispatchEvent(new Event('presses'));
-        this.wakePairedQueue();
-    }
 
-    /** A change in this queue may let the paired one send. A stalled queue has its own timer. */
-    wakePairedQueue() {
+        // It may be the paired queue's turn now. A stalled queue waits for its own timer.
         const paired = this.pairedQueue;
         if (paired && !paired.isStalled) paired.deliver();
     }
 
-    /** The presses that may be sent now: all that were made no later than the paired queue's oldest press. */
+    /** The presses that may be sent now. A press must wait while the paired queue has an older one to send. */
     pressesInTurn() {
-        const oldestOfPaired = this.pairedQueue?.next;
-        if (!oldestOfPaired) return this.waiting;
+        if (this.isBlocked) return [];
 
-        const firstLater = this.waiting.findIndex(press => press.at > oldestOfPaired.at);
-        return firstLater < 0 ? this.waiting : this.waiting.slice(0, firstLater);
+        const paired = this.pairedQueue;
+        if (!paired?.waiting.length || paired.isBlocked) return this.waiting;
+
+        const oldestOfPaired = paired.waiting[0];
+        const firstLaterIndex = this.waiting.findIndex(press => press.at > oldestOfPaired.at);
+        return firstLaterIndex < 0 ? this.waiting : this.waiting.slice(0, firstLaterIndex);
     }
 
+    /** Sends the presses whose turn it is, and goes on until none is left. */
     async deliver() {
         const { send } = this;
-        const firstBeforeSend = this.next;
         const batch = this.pressesInTurn();
-        if (!firstBeforeSend || !send || this.isSending || !batch.length) return;
+        if (!send || this.isSending || !batch.length) return;
 
         clearTimeout(this.retryTimer);
         this.isSending = true;
         const answeredCount = await send(batch).catch(() => 0);
         this.isSending = false;
 
-        // Presses may have been added, replaced or held during the call, so the queue is read again.
-        const answered = batch.slice(0, answeredCount);
-        this.waiting = this.waiting.filter(press => !answered.includes(press));
-        this.isStalled = this.next === firstBeforeSend;
-        this.save();
+        // During the call, the oldest press may have been replaced by a new ballot, or blocked. Then there is nothing to retry.
+        const isOldestStillToSend = this.waiting.includes(batch[0]) && !this.isBlocked;
+        this.isStalled = answeredCount === 0 && isOldestStillToSend;
+        this.remove(batch.slice(0, answeredCount));
 
-        const hasSameSender = this.send === send;
-        if (this.isStalled && hasSameSender) this.retryTimer = setTimeout(() => this.deliver(), this.retryAfter);
+        // A sender that connected during the call, such as a new circuit, gets its first try at once.
+        const hasNewSender = this.send !== send;
+        if (this.isStalled && !hasNewSender) this.retryTimer = setTimeout(() => this.deliver(), this.retryAfterMs);
         else this.deliver();
     }
 }
@@ -187,7 +206,7 @@ export function queueAt(place) {
 /** A roll's entries have their own queue, so that the clerk's own ballot doesn't replace them. @param {string} stream */
 export function rollQueueAt(stream) {
     const queue = queueAt(`roll-call ${stream}`);
-    queue.retryAfter = resendRollEvery;
+    queue.retryAfterMs = resendRollEveryMs;
     return queue;
 }
 

@@ -1,8 +1,15 @@
-// Keeps a list whose rows come as shared HTML (CircuitChannel.cs). Every row has its number in data-row. A row that holds a form or a live
-// part is drawn by Blazor into the same list, and replaces the shared row with the same number.
+// Keeps a list whose rows come as shared HTML. The hub renders a row once for all readers, and sends it through a named "feed" by calling
+// patchRows.FEED(patch) (CircuitChannel.cs). A <row-feed feed="FEED"> element right after a list connects that feed to the list.
+// Every row has its number in data-row. A row that holds a form or a live part is drawn by Blazor into the same list, and replaces
+// the shared row with the same number.
 import { parse, update } from './patch.js';
 
-/** @typedef {{ parts: Record<string, string>, order: [number, number][], announcement?: string }} HtmlPatch */
+/**
+ * @typedef {object} HtmlPatch
+ * @property {Record<string, string>} parts The HTML of each new or changed row, by the id of its element.
+ * @property {[number, number][]} order The numbers of all rows to show, as ranges.
+ * @property {string} [announcement] What a screen reader should say.
+ */
 
 /** @param {Element} row */
 const numberOf = row => Number(row.getAttribute('data-row'));
@@ -21,23 +28,24 @@ class Rows {
   sharedRows = new Map();
 
   /** The numbers of the rows to show, in their order. @type {number[]} */
-  order = [];
+  rowNumbers = [];
 
   /** @type {Element | null} */
   list = null;
 
   /**
-   * The rows that arrange() has positioned. A row loses the focus when it is moved, so these rows move only if they are out of order.
+   * The rows that arrange() has positioned. Blazor inserts a row without regard to the shared rows, so each new row is positioned
+   * once. A row loses the focus when it is moved, so after that it moves only if it is out of order.
    * @type {WeakSet<Element>}
    */
   placed = new WeakSet();
 
   /** @param {HtmlPatch} patch */
   apply({ parts, order, announcement }) {
-    this.order = order.flatMap(numbersIn);
+    this.rowNumbers = order.flatMap(numbersIn);
     for (const html of Object.values(parts)) this.addOrUpdate(parse(html));
 
-    const wanted = new Set(this.order);
+    const wanted = new Set(this.rowNumbers);
     for (const number of this.sharedRows.keys()) {
       if (!wanted.has(number)) this.drop(number);
     }
@@ -75,12 +83,13 @@ class Rows {
     const { list } = this;
     if (!list) return;
 
-    const blazorRows = [...list.children].filter(row => this.sharedRows.get(numberOf(row)) !== row);
+    const isShared = (/** @type {Element} */ row) => this.sharedRows.get(numberOf(row)) === row;
+    const blazorRows = [...list.children].filter(row => !isShared(row));
     const drawnByBlazor = new Map(blazorRows.map(row => [numberOf(row), row]));
 
     /** @type {Element | null} */
     let next = null;
-    for (const number of [...this.order].reverse()) {
+    for (const number of [...this.rowNumbers].reverse()) {
       if (drawnByBlazor.has(number)) this.sharedRows.get(number)?.remove();
       const row = drawnByBlazor.get(number) ?? this.sharedRows.get(number);
       if (!row) continue;
@@ -105,7 +114,7 @@ function rowsOf(feed) {
   return rows;
 }
 
-// The hub calls patchRows.FEED(patch), where FEED is any list's name. The proxy supplies a function for every name.
+// The proxy supplies patchRows with a function for every feed's name. Blazor first checks with `in` that the function exists.
 const patchRows = new Proxy({}, {
   has: () => true,
   get: (_, feed) => (/** @type {HtmlPatch} */ patch) => rowsOf(String(feed)).apply(patch),

@@ -14,7 +14,7 @@ const messages = new Map();
 function isStranded(queue) {
     // The first look is the prerendered page, which is removed once the circuit has drawn the live one.
     const isPageLoading = !!document.getElementById('first-look');
-    return queue.waiting.length > 0 && !queue.send && !queue.isSending && !isPageLoading;
+    return queue.waiting.length > 0 && !queue.hasSender && !queue.isSending && !isPageLoading;
 }
 
 /** @param {PressQueue} queue */
@@ -22,7 +22,7 @@ function showMessage(queue) {
     const [oldest, ...others] = queue.waiting;
     const { name = 'A press', page } = oldest;
     const subjectAndVerb = others.length ? `${name} and ${others.length} more are` : `${name} is`;
-    const clearQueue = () => queue.store([]);
+    const clearQueue = () => queue.clear();
     const note = notify(`${subjectAndVerb} not confirmed yet.`, { 'Stop trying': clearQueue });
     if (!page) return note;
 

@@ -74,7 +74,7 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
     {
         // Nothing is kept for a program: it is told that something is new, and reads on from its own version as fast as it takes.
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-        await using var watch = await topics.Open(new Viewed(stream), member, Step, present: false, cancel);
+        await using var watch = await topics.Open(new Viewed(stream), member, Step, announcePresence: false, cancel);
         watch.NotifyAtOnce();
         // A command's acknowledgment can reach the program before its events reach this host's shared view.
         var isCaughtUp = await watch.TryCatchUp(cancel);
@@ -169,7 +169,8 @@ internal sealed class HubStream<TVisibility, TView, TCommand, TEvent>(Type idTyp
 
     public override async Task Signal(LiveTopics topics, StreamId stream, MemberId member, string kind, CancellationToken cancel)
     {
-        await using var watch = await topics.Open(new Viewed(stream), member, static _ => Task.CompletedTask, present: false, cancel);
+        await using var watch = await topics.Open(
+            new Viewed(stream), member, static _ => Task.CompletedTask, announcePresence: false, cancel);
         watch.Signal(kind);
     }
 

@@ -44,7 +44,7 @@ internal static class Tallies
     public static async IAsyncEnumerable<TallyMessage> Follow(LiveTopics topics, MeetingId meeting, MemberId member, [EnumeratorCancellation] CancellationToken cancel)
     {
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-        await using var watch = await topics.Open(meeting, member, Step, present: false, cancel);
+        await using var watch = await topics.Open(meeting, member, Step, announcePresence: false, cancel);
         if (!await watch.TryCatchUp(cancel))
         {
             yield return Stopped;

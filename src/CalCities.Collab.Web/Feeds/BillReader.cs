@@ -25,10 +25,10 @@ internal sealed class BillReader : IAsyncDisposable
     public static async Task<BillReader> Open(LiveTopics topics, HearingQueries hearings, BillId bill, MemberId member, CancellationToken cancel)
     {
         var reader = new BillReader();
-        reader.bill = await topics.Open(bill, member, reader.Step, present: false, cancel);
+        reader.bill = await topics.Open(bill, member, reader.Step, announcePresence: false, cancel);
         try
         {
-            reader.position = await topics.Open(PositionId.Of(bill), member, reader.Step, present: false, cancel);
+            reader.position = await topics.Open(PositionId.Of(bill), member, reader.Step, announcePresence: false, cancel);
             reader.hearings = await topics.WatchIndex(HearingQueries.TopicOf(bill), "rows", stop => hearings.Of(bill, stop), static (_, all) => all, member, reader.Step, cancel);
             await Task.WhenAll(reader.bill.CatchUp(cancel), reader.position.CatchUp(cancel));
             return reader;

@@ -16,7 +16,7 @@ internal sealed class ArchivedOverview(ThreadView view, ThreadView then, int yea
     /// <summary>What was done to the discussion, and what is left out of it.</summary>
     public IEnumerable<PaperPart> History()
     {
-        foreach (var repair in then.Repairs)
+        foreach (var repair in then.BillAndGroupChanges)
         {
             var change = repair.Event switch
             {

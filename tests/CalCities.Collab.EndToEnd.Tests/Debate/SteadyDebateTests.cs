@@ -398,7 +398,7 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
     [Fact]
     public async Task A_long_discussion_shows_its_opening_post_and_prints_every_post_from_the_first_page_on()
     {
-        await using var debate = await FastDebate.Start(hub.Address, PostWindow.AtFirst + 5);
+        await using var debate = await FastDebate.Start(hub.Address, PostWindow.MaxInitialPosts + 5);
         await using var reader = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
         await Expect(reader.Page.Locator("#post-p1")).ToHaveCountAsync(0);
         await Expect(reader.Page.Locator("#opening-post")).ToContainTextAsync("Rural haulers");

@@ -73,8 +73,8 @@ public sealed partial class ThreadPageTests
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-05", thread);
         await using var chair = await Client("eq-chair");
         await hub.Grains.GetGrain<IThreadGrain>(thread.Value)
-            .Signal([.. Enumerable.Range(0, Discussion.Crowd).Select(i => new PresenceSignal(new($"here-{i}"), PresenceSignal.Here))]);
-        await reader.Page.WaitForFunctionAsync($"() => Number(document.querySelector('.room').dataset.here) > {Discussion.Crowd}");
+            .Signal([.. Enumerable.Range(0, Discussion.CrowdSize).Select(i => new PresenceSignal(new($"here-{i}"), PresenceSignal.Here))]);
+        await reader.Page.WaitForFunctionAsync($"() => Number(document.querySelector('.room').dataset.here) > {Discussion.CrowdSize}");
 
         await Post(chair, thread, "n9", "Said to a full hall.");
 

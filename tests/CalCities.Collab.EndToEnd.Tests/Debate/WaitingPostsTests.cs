@@ -77,6 +77,33 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task Posts_that_an_earlier_release_left_above_the_box_wait_behind_the_refused_one_and_are_then_sent()
+    {
+        var thread = await SmallDemo.OpenThread(hub.Address, "Waiting through an upgrade");
+        await using var writer = await chromium.VisitThread(hub.Address, "staff", thread);
+        await writer.Page.EvaluateAsync(
+            """
+            place => {
+                const { audience } = document.querySelector('.composer').dataset;
+                const press = (key, text, refusal) => {
+                    const draft = { key, revision: 1, text, stance: 'None', known: [], citation: null, files: [] };
+                    return { at: Date.now(), name: 'Your post', command: { key, revision: 1, text, audience, draft, refusal } };
+                };
+                sessionStorage[`unanswered staff ${place}`] = JSON.stringify([press('k1', 'First.', 'Not now.'), press('k2', 'Second.')]);
+            }
+            """, $"staff:{thread}");
+
+        await writer.Page.ReloadAsync();
+
+        await writer.SendsPresses();
+        await Expect(writer.Page.Locator(".waiting .refusal")).ToHaveTextAsync("Not now.");
+        await Expect(writer.Page.Locator(".waiting li")).ToHaveCountAsync(2);
+        await Press(writer, "Post again");
+        await Expect(writer.Posts().Locator(".words")).ToHaveTextAsync(["First.", "Second."]);
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_post_that_waits_between_two_stances_is_marked_with_the_first()
     {
         var thread = await SmallDemo.OpenThread(hub.Address, "A change of mind without a connection");

@@ -157,7 +157,7 @@ public sealed class WholeDemonstrationTests : IAsyncDisposable
         await Pass(seconds: 30);
         await actors.Prepare(Tour.Story, Cancel);
 
-        Assert.True((await stage.Read(first, Cancel)).View!.Find(Story.Bill)!.IsDone);
+        Assert.True((await stage.Read(first, Cancel)).View!.Find(Story.Bill)!.HasReportedResult);
         Assert.Equal(Story.Bill, (await stage.Read(audience.StoryHearing!.Value, Cancel)).View!.UpNow?.Bill);
         Assert.Equal(1, await HearingsWithTheStorysBillUp());
     }
@@ -213,7 +213,7 @@ public sealed class WholeDemonstrationTests : IAsyncDisposable
         page = "/hearings";
         await Pass(seconds: 120);
         Assert.All((await stage.Read(hearing.Id, Cancel)).View!.Bills,
-            bill => Assert.True(bill.IsDone));
+            bill => Assert.True(bill.HasReportedResult));
 
         clock.Later += TimeSpan.FromMinutes(11);
         audience.Pause(true);

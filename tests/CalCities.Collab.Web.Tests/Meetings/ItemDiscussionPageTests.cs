@@ -178,7 +178,7 @@ public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shar
         await CallFirstItem();
         var cancel = Xunit.TestContext.Current.CancellationToken;
         var changes = Channel.CreateUnbounded<bool>();
-        await using var stage = await Services.GetRequiredService<LiveTopics>().Watch(Main, chair, Refresh, present: true, cancel);
+        await using var stage = await Services.GetRequiredService<LiveTopics>().Watch(Main, chair, Refresh, announcePresence: true, cancel);
         var openBefore = await OpenDiscussion(ana);
         await Act(ana, June, new MeetingCommand.Recuse(ana, 1, "I own a nursery"));
 
@@ -216,7 +216,7 @@ public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shar
     private async Task<IRenderedComponent<Discussion>> OpenDiscussion(MemberId member)
     {
         await SignIn(member);
-        var page = Render<Discussion>(given => given.Add(one => one.Thread, Main).Add(one => one.IsPage, true));
+        var page = Render<Discussion>(given => given.Add(one => one.Thread, Main).Add(one => one.IsOnOwnPage, true));
         await page.WaitForElementAsync(".composer", Patience);
         return page;
     }

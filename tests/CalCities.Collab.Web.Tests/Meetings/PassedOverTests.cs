@@ -91,7 +91,7 @@ public sealed class PassedOverTests : PagesOnAHub
         var hearing = HearingId.Of("CX15", California.Day(TestClock.Now));
         var staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         var bills = Enumerable.Range(1, 3).Select(more => new BillId($"{SomeBills.Number.Id.Value[..^1]}{more}")).ToList();
-        var listed = bills.Select(bill => new SeenBill(bill, null, HearingStatus.Set, null));
+        var listed = bills.Select(bill => new BillListing(bill, null, HearingStatus.Set, null));
         await Do(hearing, new HearingCommand.Observe("", [], [.. listed]));
         await Report(MomentKind.ItemUp);
         await Hub.Grains.GetGrain<IHearingNotesGrain>(guest.Value).Save(new(hearing, bills[1], 1, "Ours"));

@@ -34,7 +34,7 @@ public sealed partial class RoomTests
 
         Assert.Equal("Arcata No, Yes not recorded", RowsOf(Grid(RoomOf(voted, Clerk)))[0]);
         var afterVote = RoomOf(Do(voted, Chair, new MeetingCommand.VoidVote(1, "Again")), Clerk);
-        entries.Follow(afterVote);
+        entries.ForgetRefusalsOnNewRollCall(afterVote);
         Assert.Equal($"Not recorded in vote 1: Yes for Mayor, Arcata. {EntryRefusals.VotedOnDevice.Sentence}",
             Words(Grid(afterVote).Find(".missed p")));
 

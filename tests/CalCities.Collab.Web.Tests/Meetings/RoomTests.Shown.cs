@@ -92,6 +92,20 @@ public sealed partial class RoomTests
     }
 
     [Fact]
+    public void A_late_objection_is_not_told_once_anothers_objection_has_brought_the_roll_call()
+    {
+        var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
+        var meeting = Do(asked, Ben, new MeetingCommand.Object(1, Ben.Member));
+        foreach (var voter in new[] { Chair, Ana, Ben })
+            meeting = Do(meeting, voter, new MeetingCommand.Cast(1, voter.Member, Choice.Yes, 1));
+        var closed = View(Do(meeting, Chair, new MeetingCommand.CloseVote(1)));
+
+        missed.Note(new MeetingCommand.Object(1, Ana.Member), MeetingRefusals.NoSuchVote, closed);
+
+        Assert.Null(missed.ObjectionSentence(closed.Session!));
+    }
+
+    [Fact]
     public void Nobody_is_asked_to_vote_while_the_vote_is_paused()
     {
         var open = VoteOpen(TallyPolicy.AfterClose);

@@ -22,7 +22,7 @@ public closed record AlertCommand : ICommand
 
     Pace ICommand.Pace => this is Call ? Pace.Writing : Pace.Ordinary;
 
-    private static ImmutableArray<StreamId> StreamOf(HearingId? hearing) => hearing is { IsReal: true } id ? [id.Stream] : [];
+    private static ImmutableArray<StreamId> StreamOf(HearingId? hearing) => hearing is { IsWellFormed: true } id ? [id.Stream] : [];
 
     /// <summary>Asks these people to act until an instant. To: what staff chose them by ("Sacramento Valley", "Davis").</summary>
     [Kind("alerts.call")]

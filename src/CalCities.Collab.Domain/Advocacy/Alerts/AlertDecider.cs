@@ -99,7 +99,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null,
             Subject = PlainText.IsBlank(subject) ? null : subject,
             Letter = c.Letter,
-            Hearing = c.Hearing is { IsReal: true } ? c.Hearing : null,
+            Hearing = c.Hearing is { IsWellFormed: true } ? c.Hearing : null,
             Stage = bill.Stage,
         };
     }

@@ -19,7 +19,7 @@ public static class AlertEndRules
     {
         if (due <= context.Time || due - context.Time > Furthest)
             return AlertRefusals.BadDue;
-        if (hearing is not { IsReal: true } id)
+        if (hearing is not { IsWellFormed: true } id)
             return null;
         if (DecisionsAt(id, context).Any())
             return AlertRefusals.AlreadyDecided;

@@ -8,6 +8,11 @@ public sealed record ConversationFact(ImmutableSortedDictionary<string, Part> Pa
 {
     /// <summary>More than half of the body's seats, vacant ones too.</summary>
     public static bool IsMajority(int members, int size) => 2 * members > size;
+
+    public IEnumerable<MemberId> Participants() => Parts.Keys.Select(key => new MemberId(key));
+
+    /// <summary>True if the member has acts under way, and none that is recorded yet.</summary>
+    public bool IsOnlyReservedFor(MemberId member) => Parts.GetValueOrDefault(member.Value) is { Stays: false };
 }
 
 /// <summary>A member's part: for good once an act of theirs is recorded (Stays), else as long as acts are under way.</summary>

@@ -53,7 +53,7 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
     public WithholdingState Withholding { get; init; } = WithholdingState.None;
 
     /// <summary>The ids of everyone who has written or answered anything in it.</summary>
-    public ImmutableHashSet<string> Writers { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
+    public ImmutableHashSet<string> Participants { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 
     /// <summary>Who closed it last.</summary>
     public MemberId? ClosedBy { get; init; }
@@ -77,6 +77,9 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
 public sealed record Entry(
     MemberId Author, bool IsReply, ImmutableArray<int> RevisionLengths, PostState State, ImmutableHashSet<string> Agreed)
 {
+    /// <summary>This is also the number of the latest revision, since the original text is revision 0.</summary>
+    internal int EditCount => RevisionLengths.Length - 1;
+
     /// <summary>Whom its present text mentions, as they were called then.</summary>
     public ImmutableArray<Mention> Mentions { get; init; } = [];
 

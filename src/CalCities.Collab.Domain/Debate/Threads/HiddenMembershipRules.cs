@@ -10,7 +10,7 @@ internal static class HiddenMembershipRules
     {
         if (command.TakesBack || Destination(state, command) is not (var group, Readers.AllMembers))
             return null;
-        var mustAsk = context.GetFact<GroupFact>(group.Stream)?.Privacy.MustAsk(by.Member, new(context.To.Key)) == true;
+        var mustAsk = context.GetFact<GroupFact>(group.Stream)?.Privacy.MustConfirmRevealing(by.Member, new(context.To.Key)) == true;
         return mustAsk ? ThreadRefusals.WouldRevealSeat : null;
     }
 

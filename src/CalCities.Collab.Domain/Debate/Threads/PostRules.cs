@@ -25,7 +25,7 @@ internal static class PostRules
             ?? AttachmentRules.Validate(c.Attachments)
             ?? WithholdingRules.ValidateAttaching(book, c.Attachments)
             ?? PassageRules.Validate(book, c.Passage, context)
-            ?? ThreadDecider.ValidateNotAnsweringColleague(context, AnsweredMembers(book, c, mentioned));
+            ?? ThreadDecider.ValidateNotAddressingOwnCouncil(context, AddressedMembers(book, c, mentioned));
         if (refusal is not null)
             return refusal;
 
@@ -47,28 +47,25 @@ internal static class PostRules
             return ThreadRefusals.NoSuchPost;
         if (ValidateChange(post, by) is { } unchangeable)
             return unchangeable;
-
-        // RevisionLengths has the length of the original text, and then one length for each edit.
-        if (post.RevisionLengths.Length > ThreadDecider.MaxEdits)
+        if (post.EditCount >= ThreadDecider.MaxEdits)
             return ThreadRefusals.TooManyEdits;
-        var latestRevision = post.RevisionLengths.Length - 1;
-        if (c.Revision is not null && c.Revision != latestRevision)
+        if (c.Revision is not null && c.Revision != post.EditCount)
             return Edits.SavedMeanwhile;
-        if (c.Stance is not null && post.IsQuestion)
-            return ThreadRefusals.NotASide;
-        if (c.Stance is { } stance && StanceRules.ValidateSide(book, stance, by) is { } badStance)
+        if (ValidateEditedStance(book, post, c.Stance, by) is { } badStance)
             return badStance;
         if (mentioned.Length > ThreadDecider.MaxMentions)
             return ThreadRefusals.TooManyMentions;
 
-        // A mention that stays in the text isn't checked again, even if that person has since lost her office or seat.
+        // A mention that stays in the text is valid even if that person can no longer read the thread. Only new ones are validated.
         var keptMentions = post.Mentions.RemoveAll(mention => !mentioned.Contains(mention.Member) || !AppearsIn(body, mention));
         var newlyMentioned = mentioned.RemoveAll(member => keptMentions.Any(mention => mention.Member == member));
-        var refusal = ValidateBody(body)
-            ?? ValidateMentions(book, body, newlyMentioned, context)
-            ?? ThreadDecider.ValidateNotAnsweringColleague(context, mentioned);
+        var refusal = ValidateBody(body) ?? ValidateMentions(book, body, newlyMentioned, context);
         if (refusal is not null)
             return refusal;
+
+        // The new text addresses everyone whom it mentions, so the open-meeting rule applies to all of them.
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, mentioned) is { } addressesOwnCouncil)
+            return addressesOwnCouncil;
         return new ThreadEvent.Edited(c.Id, body, [.. keptMentions, .. ToMentions(newlyMentioned, context)]) { Stance = c.Stance };
     }
 
@@ -76,6 +73,8 @@ internal static class PostRules
     {
         if (book[c.Id] is not { } post)
             return ThreadRefusals.NoSuchPost;
+
+        // Withdrawing a second time succeeds, and records no event.
         if (post.State == PostState.Withdrawn && post.Author == by.Member)
             return Decision<ThreadEvent>.Accept();
         if (ValidateChange(post, by) is { } refusal)
@@ -94,9 +93,18 @@ internal static class PostRules
         return parent.IsReply ? ThreadRefusals.ReplyToReply : null;
     }
 
+    /// <summary>An edit may give the post another stance, but a question stays a question.</summary>
+    private static Refusal? ValidateEditedStance(ThreadBook book, Entry post, Stance? newStance, Actor.Person by)
+    {
+        if (newStance is not { } stance)
+            return null;
+        return post.IsQuestion ? ThreadRefusals.NotASide : StanceRules.ValidateStance(book, stance, by);
+    }
+
     /// <summary>A post can be changed only by its author, and only while it is shown.</summary>
     private static Refusal? ValidateChange(Entry post, Actor.Person by)
     {
+        // This is checked through ThreadRights, so that the table of rights stays the one list of who may do what.
         var relation = post.Author == by.Member ? ActorKinds.Oneself : ActorKinds.Nobody;
         if (ThreadRights.ChangePost.Validate(relation) is { } refusal)
             return refusal;
@@ -140,7 +148,7 @@ internal static class PostRules
     {
         if (book[quote.Of] is not { State: PostState.Standing } post)
             return false;
-        if (quote.Revision < 0 || quote.Revision >= post.RevisionLengths.Length)
+        if (quote.Revision < 0 || quote.Revision > post.EditCount)
             return false;
         if (quote.Length is < 1 or > ThreadDecider.MaxQuoteLength)
             return false;
@@ -152,19 +160,19 @@ internal static class PostRules
     {
         if (c.During is not { IsAcceptable: true } meeting)
             return false;
-        var meetingFact = context.GetFact<RoomFact>(meeting.Stream);
+        var meetingFact = context.GetFact<MeetingSessionFact>(meeting.Stream);
         return meetingFact is not null && meetingFact.IsUnderWayFor(book.About.Group);
     }
 
     /// <summary>The members whom a post replies to, quotes or mentions.</summary>
-    private static ImmutableArray<MemberId> AnsweredMembers(ThreadBook book, ThreadCommand.Post c, ImmutableArray<MemberId> mentioned)
+    private static ImmutableArray<MemberId> AddressedMembers(ThreadBook book, ThreadCommand.Post c, ImmutableArray<MemberId> mentioned)
     {
-        ImmutableArray<MemberId> answered = [];
+        ImmutableArray<MemberId> addressed = [];
         if (c.InReplyTo is { } parent)
-            answered = answered.Add(book[parent]!.Author);
+            addressed = addressed.Add(book[parent]!.Author);
         if (c.Quote is { } quote)
-            answered = answered.Add(book[quote.Of]!.Author);
-        return answered.AddRange(mentioned);
+            addressed = addressed.Add(book[quote.Of]!.Author);
+        return addressed.AddRange(mentioned);
     }
 
     private static bool AppearsIn(string body, Mention mention) => body.Contains("@" + mention.Name, StringComparison.Ordinal);

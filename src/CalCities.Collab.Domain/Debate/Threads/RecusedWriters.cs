@@ -16,7 +16,7 @@ public static class RecusedWriters
             : ThreadDecider.BookOf(state).About.StartedFor;
         var writer = by.Member;
         var hers = from known in context.Facts
-                   from item in (known.Fact as RoomFact)?.Recusals ?? []
+                   from item in (known.Fact as MeetingSessionFact)?.Recusals ?? []
                    where item.Members.Contains(writer)
                    select (Meeting: known.Stream, Item: item);
         foreach (var (meeting, item) in hers)
@@ -29,7 +29,7 @@ public static class RecusedWriters
     }
 
     /// <summary>What this member would be told if she posted now, as far as one meeting is concerned; null if she may.</summary>
-    public static Refusal? ValidateWriter(MemberId writer, ThreadId id, ThreadFact thread, StreamId meeting, RoomFact room)
+    public static Refusal? ValidateWriter(MemberId writer, ThreadId id, ThreadFact thread, StreamId meeting, MeetingSessionFact room)
     {
         var hers = room.Recusals.Where(item => item.Members.Contains(writer));
         var covering = hers.FirstOrDefault(item => Covers(meeting, item, id, [(thread.Group, thread.Bill)], thread.StartedFor));

@@ -5,7 +5,7 @@ using CalCities.Collab.Meetings;
 namespace CalCities.Collab.Threads;
 
 /// <summary>What a discussion needs to know of a meeting of its group.</summary>
-public abstract record RoomFact : Fact
+public abstract record MeetingSessionFact : Fact
 {
     /// <summary>The items that aren't finished and from which someone is recused. Empty unless the meeting sits.</summary>
     public ImmutableArray<ItemRecusals> Recusals { get; init; } = [];

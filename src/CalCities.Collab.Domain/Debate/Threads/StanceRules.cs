@@ -1,11 +1,12 @@
 namespace CalCities.Collab.Threads;
 
-/// <summary>The rules of taking a side in a thread, and of agreeing with a post.</summary>
+/// <summary>The rules of taking a stance in a thread, and of agreeing with a post.</summary>
 internal static class StanceRules
 {
     public static Decision<ThreadEvent> SetStance(ThreadBook book, ThreadCommand.SetStance command, Actor.Person by)
     {
-        var refusal = ValidateMayTakeStance(book, by) ?? ValidateSide(book, command.Stance, by);
+        // Even clearing a stance needs the right to take one.
+        var refusal = ValidateMayTakeStance(book, by) ?? ValidateStance(book, command.Stance, by);
         if (refusal is not null)
             return refusal;
         return new ThreadEvent.StanceSet(ThreadDecider.BylineOf(book, by), command.Stance);
@@ -26,15 +27,14 @@ internal static class StanceRules
         if (post.Agreed.Contains(by.Member.Value))
             return Decision<ThreadEvent>.Accept();
 
-        var latestRevision = post.RevisionLengths.Length - 1;
-        var wasEditedSinceRead = command.Revision is not null && command.Revision != latestRevision;
+        var wasEditedSinceRead = command.Revision is not null && command.Revision != post.EditCount;
         if (wasEditedSinceRead)
             return ThreadRefusals.EditedSince;
         if (post.Agreed.Count >= ThreadDecider.MaxAgreements)
             return ThreadRefusals.TooManyAgreements;
 
-        // The open-meeting guard treats agreeing as answering, and nobody may answer a member of their own city council.
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, [post.Author]) is { } refusal)
+        // Under the open-meeting law, agreeing with a member of one's own council counts as discussing the matter with her.
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [post.Author]) is { } refusal)
             return refusal;
         return new ThreadEvent.Agreed(command.Id, ThreadDecider.BylineOf(book, by));
     }
@@ -56,7 +56,8 @@ internal static class StanceRules
         return ThreadRights.TakeStance.Validate(rolesInGroup);
     }
 
-    public static Refusal? ValidateSide(ThreadBook book, Stance stance, Actor.Person by) => stance switch
+    /// <summary>Anyone may have no stance. "Question" marks a post, and is no stance that a member can hold.</summary>
+    public static Refusal? ValidateStance(ThreadBook book, Stance stance, Actor.Person by) => stance switch
     {
         Stance.None => null,
         Stance.For or Stance.IfAmended or Stance.Against => ValidateMayTakeStance(book, by),

@@ -33,11 +33,8 @@ public sealed record StanceStatements(ImmutableSortedDictionary<string, Immutabl
     internal StanceStatements Without(MemberId member) => new(ByMember.Remove(member.Value));
 
     /// <summary>What a member needed before says nothing of what would win her over as an opponent, so her conditions lapse.</summary>
-    internal ImmutableArray<StrawPoll> LapseConditions(StanceStatements before, MemberId member, ImmutableArray<StrawPoll> polls)
-    {
-        var becomesOpponent = HeldBy(member)?.Stance == Stance.Against && before.HeldBy(member)?.Stance != Stance.Against;
-        return becomesOpponent ? StrawPoll.WithoutConditionsOf(polls, member) : polls;
-    }
+    internal static bool TurnsToOppose(MemberId member, StanceStatements before, StanceStatements after) =>
+        after.HeldBy(member)?.Stance == Stance.Against && before.HeldBy(member)?.Stance != Stance.Against;
 
     private static bool IsSide(MemberStance one) => one.Stance != Stance.Question;
 

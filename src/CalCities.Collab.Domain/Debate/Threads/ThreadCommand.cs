@@ -41,7 +41,7 @@ public closed record ThreadCommand : ICommand
         or SetStance { Stance: Stance.None } or Sound { Answer: null } or AnswerPoll { Picks.IsDefaultOrEmpty: true };
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
-    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
+    ConversationTopic? ICommand.ConversationTopicIn(StreamId to, Fact? told) => (this, told) switch
     {
         (Open c, _) => new ConversationTopic(c.Group, c.Bill?.Value ?? to.Key),
         (_, ThreadFact thread) when SpeaksToOthers => new ConversationTopic(thread.Group, thread.Bill?.Value ?? to.Key),

@@ -49,11 +49,10 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         if (decision.Refusal is not null)
             return decision;
 
-        // A write is refused if its sender is recused, or if it would reveal her private membership of a caucus.
-        // Clearing her answer to a poll is always allowed.
-        var takesBackAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
-        var isWrite = !decision.Events.IsEmpty && !takesBackAnswer;
-        if (isWrite)
+        // A member may add nothing while she is recused, or if it would reveal her private membership of a caucus. Both validators
+        // let a command pass that only takes something back. Whether a command empties her poll answer shows only in its event.
+        var emptiesPollAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
+        if (!decision.Events.IsEmpty && !emptiesPollAnswer)
         {
             var refusal = RecusedWriters.Validate(state, command, by, context)
                 ?? HiddenMembershipRules.Validate(state, command, by, context);
@@ -73,10 +72,13 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
 
     public static Fact? GetFact(DiscussionThread state) => state is DiscussionThread.Unopened ? null : BookOf(state).About;
 
-    /// <summary>Refuses to answer a member of the actor's own council (docs/domain/open-meetings.md).</summary>
-    internal static Refusal? ValidateNotAnsweringColleague(DecisionContext context, ImmutableArray<MemberId> answered)
+    /// <summary>
+    /// Refuses to reply to, quote, mention or agree with a member of the actor's own council (docs/domain/open-meetings.md). In a
+    /// group that only warns, the refusal is a warning, and the command passes once she has acknowledged it.
+    /// </summary>
+    internal static Refusal? ValidateNotAddressingOwnCouncil(DecisionContext context, ImmutableArray<MemberId> addressed)
     {
-        foreach (var member in answered)
+        foreach (var member in addressed)
         {
             var isOnSameCouncil = context.IsColleague(member, out var isOnlyWarning);
             if (isOnSameCouncil)
@@ -97,7 +99,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     };
 
     internal static MemberId AuthorOf(Recorded<ThreadEvent> recorded) =>
-        recorded.Actor.Member ?? throw new UnreachableException("A thread's events are all acts of a person.");
+        recorded.Actor.Member ?? throw new UnreachableException("A thread's event names its sender, or the member whom a policy acts for.");
 
     private static Decision<ThreadEvent> DecideForPerson(
         DiscussionThread state, ThreadCommand command, Actor.Person by, DecisionContext context)
@@ -130,6 +132,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.RemovePoll c => StrawPollRules.Remove(book, c, by),
             ThreadCommand.RemoveCondition c => ConditionRules.Remove(book, c, by),
             ThreadCommand.RemoveAttachment c => AttachmentRules.Remove(book, c, by),
+
+            // A thread's head is its title and its readers. A repair moves it to another bill or group, or takes it out of the lists.
             ThreadCommand.Retitle c => HeadRules.Retitle(book, c, by),
             ThreadCommand.SetReaders c => HeadRules.SetReaders(book, c, by),
             ThreadCommand.SetBill c => RepairRules.SetBill(book, c, by, context),
@@ -137,6 +141,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.CloseAsDuplicate c => RepairRules.CloseAsDuplicate(state, c, by, context),
             ThreadCommand.Remove { OnlyIfUnused: true } when HaveOthersTakenPart(book) => RepairRefusals.NotEmpty,
             ThreadCommand.Remove => RepairRules.Remove(state, by),
+
             ThreadCommand.StopAsking c => AskingRules.Stop(book, c, by),
             ThreadCommand.RequestWithholding c => WithholdingRules.Request(book, c, by),
             ThreadCommand.DecideWithholding c => WithholdingRules.Decide(book, c, by),
@@ -150,8 +155,11 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.Agree c => StanceRules.Agree(book, c, by, context),
             ThreadCommand.TakeBackAgreement c => StanceRules.TakeBackAgreement(book, c, by),
             ThreadCommand.SetStance c => StanceRules.SetStance(book, c, by),
+
+            // The chair asks all members to answer a poll or a proposed motion by a given day.
             ThreadCommand.AskGroup c => AskingRules.Ask(book, c, by, context),
             ThreadCommand.RemindGroup c => AskingRules.Remind(book, c, by, context),
+
             ThreadCommand.Propose c => ProposalRules.Propose(book, c, by, context),
             ThreadCommand.Reword c => ProposalRules.Reword(book, c, by, context),
             ThreadCommand.RestoreProposal c => ProposalRules.Restore(book, c, by),
@@ -162,11 +170,15 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.AcceptChange c => SuggestionRules.Accept(book, c, by, context),
             ThreadCommand.DeclineChange c => SuggestionRules.Decline(book, c, by, context),
             ThreadCommand.OpenPoll c => StrawPollRules.Open(book, c, by, context),
+
+            // AnswerPoll replaces her whole answer, and Pick adds or removes one choice. SetPoll closes or reopens the poll.
             ThreadCommand.AnswerPoll c => StrawPollRules.Answer(book, c, by, context),
             ThreadCommand.Pick c => StrawPollRules.Pick(book, c, by, context),
+            ThreadCommand.SetPoll c => StrawPollRules.Set(book, c, by),
+
+            // A condition is a change to the bill that a member needs before she would support it.
             ThreadCommand.NameCondition c => ConditionRules.Name(book, c, by, context),
             ThreadCommand.MergeConditions c => ConditionRules.Merge(book, c, by),
-            ThreadCommand.SetPoll c => StrawPollRules.Set(book, c, by),
 
             ThreadCommand.Open or ThreadCommand.FollowMeasure =>
                 throw new UnreachableException($"{command.GetType().Name} is decided earlier."),
@@ -198,5 +210,5 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     }
 
     /// <summary>Taking part means writing, answering or taking a stance. The thread's starter doesn't count.</summary>
-    private static bool HaveOthersTakenPart(ThreadBook book) => book.Writers.Any(writer => writer != book.OpenedBy.Value);
+    private static bool HaveOthersTakenPart(ThreadBook book) => book.Participants.Any(member => member != book.OpenedBy.Value);
 }

@@ -17,7 +17,7 @@ internal static class ThreadFold
         return new ThreadBook(about, noPosts, Pins: NoIds)
         {
             OpenedBy = by,
-            Writers = NoIds.Add(by.Value),
+            Participants = NoIds.Add(by.Value),
         };
     }
 
@@ -38,14 +38,16 @@ internal static class ThreadFold
     {
         var happened = recorded.Event;
         var by = ThreadDecider.AuthorOf(recorded);
-        if (CountsAsWriting(happened))
-            book = book with { Writers = book.Writers.Add(by.Value) };
+
+        // A thread in which only its starter has taken part counts as unused, and can be removed.
+        if (CountsAsTakingPart(happened))
+            book = book with { Participants = book.Participants.Add(by.Value) };
 
         // A thread that was just made group-only can be opened to all again, but only until the next event other than a new title.
         if (book.MayUndoGroupOnly && happened is not ThreadEvent.Retitled)
             book = book with { MayUndoGroupOnly = false };
 
-        // A member's latest choices are remembered, so that a press which arrives late can be recognized.
+        // A member's latest stance, agreements and poll answers are remembered, so that a delayed press can't override them.
         book = ChoiceRules.RememberChoice(book, recorded);
         book = WithStanceAfter(book, happened, by);
         return happened switch
@@ -79,7 +81,11 @@ internal static class ThreadFold
             ThreadEvent.DuplicateMarked => book with { About = book.About with { IsDuplicate = true } },
             ThreadEvent.Removed => book with { About = book.About with { IsRemoved = true } },
             ThreadEvent.Reopened => book with { About = book.About with { IsDuplicate = false, IsRemoved = false } },
-            ThreadEvent.StanceSet or ThreadEvent.ChoiceRepeated or ThreadEvent.OutcomeStated or ThreadEvent.Restored => book,
+
+            ThreadEvent.Restored => book, // It comes with Reopened, which clears IsRemoved.
+            ThreadEvent.StanceSet => book, // WithStanceAfter has applied it.
+            ThreadEvent.ChoiceRepeated => book, // RememberChoice has applied it.
+            ThreadEvent.OutcomeStated => book, // The outcome is in the Closed state, not in the book.
 
             IAboutWithholding => book with { Withholding = book.Withholding.After(recorded) },
             IAboutProposal => book with { Proposals = Proposal.Fold(book.Proposals, recorded) },
@@ -90,42 +96,49 @@ internal static class ThreadFold
         };
     }
 
-    private static bool CountsAsWriting(ThreadEvent happened) =>
+    /// <summary>True for an event with something that a person wrote or answered, which removing the thread would lose.</summary>
+    private static bool CountsAsTakingPart(ThreadEvent happened) =>
         happened.SpeaksToOthers()
         || happened is ThreadEvent.Retitled or ThreadEvent.OutcomeStated or ThreadEvent.Hidden
         || happened is IAboutWithholding or IAboutSubmission;
 
-    /// <summary>A member's stance follows their posts, and a changed stance can end their conditions in straw polls.</summary>
+    /// <summary>A member states her stance with the stance buttons, or by marking a post with it.</summary>
     private static ThreadBook WithStanceAfter(ThreadBook book, ThreadEvent happened, MemberId by)
     {
-        var before = book.Stances;
-        var member = happened switch
+        var stancesBefore = book.Stances;
+        var stancesAfter = happened switch
         {
-            ThreadEvent.Edited e => book.Posts[e.Post.Value].Author,
-            ThreadEvent.Withdrawn e => book.Posts[e.Post.Value].Author,
-            _ => by,
+            ThreadEvent.Posted e => stancesBefore.With(by, new MemberStance(e.Stance, e.By, e.Post)),
+            ThreadEvent.Edited e => StancesAfterEdit(stancesBefore, book.Posts[e.Post.Value], e.Stance),
+            ThreadEvent.Withdrawn e => stancesBefore.WithoutPost(book.Posts[e.Post.Value].Author, e.Post),
+            ThreadEvent.StanceSet { Stance: Stance.None } => stancesBefore.Without(by),
+            ThreadEvent.StanceSet e => stancesBefore.With(by, new MemberStance(e.Stance, e.By, Post: null)),
+            _ => stancesBefore,
         };
-        var after = happened switch
-        {
-            ThreadEvent.Posted e => before.With(member, new MemberStance(e.Stance, e.By, e.Post)),
-            ThreadEvent.Edited e => StancesAfterEdit(before, book.Posts[e.Post.Value], e.Stance),
-            ThreadEvent.Withdrawn e => before.WithoutPost(member, e.Post),
-            ThreadEvent.StanceSet { Stance: Stance.None } => before.Without(member),
-            ThreadEvent.StanceSet e => before.With(member, new MemberStance(e.Stance, e.By, Post: null)),
-            _ => before,
-        };
-        if (ReferenceEquals(after, before))
+        if (ReferenceEquals(stancesAfter, stancesBefore))
             return book;
 
-        var pollsWithoutLapsedConditions = after.LapseConditions(before, member, book.Polls);
-        return book with { Stances = after, Polls = pollsWithoutLapsedConditions };
+        // A member who turns to Oppose is no longer counted for the conditions under which she would have supported the bill.
+        var stanceOwner = StanceOwner(book, happened, by);
+        var turnsToOppose = StanceStatements.TurnsToOppose(stanceOwner, stancesBefore, stancesAfter);
+        var polls = turnsToOppose ? StrawPoll.WithoutConditionsOf(book.Polls, stanceOwner) : book.Polls;
+        return book with { Stances = stancesAfter, Polls = polls };
     }
+
+    private static MemberId StanceOwner(ThreadBook book, ThreadEvent happened, MemberId by) => happened switch
+    {
+        ThreadEvent.Edited e => book.Posts[e.Post.Value].Author,
+        ThreadEvent.Withdrawn e => book.Posts[e.Post.Value].Author,
+        _ => by,
+    };
 
     private static StanceStatements StancesAfterEdit(StanceStatements before, Entry post, Stance? editedStance)
     {
-        if (editedStance is not { } stance || stance == post.MarkedStance.Stance)
+        // MarkedStance is the stance that the post shows, with its author's byline.
+        var marked = post.MarkedStance;
+        if (editedStance is not { } stance || stance == marked.Stance)
             return before;
-        return before.With(post.Author, post.MarkedStance with { Stance = stance });
+        return before.With(post.Author, marked with { Stance = stance });
     }
 
     private static ThreadBook WithNewPost(ThreadBook book, ThreadEvent.Posted e, MemberId author)

@@ -44,7 +44,7 @@ public sealed partial record ThreadView
         var held = now.HeldBy(member);
         return this with
         {
-            Polls = now.LapseConditions(Statements, member, Polls),
+            Polls = StanceStatements.TurnsToOppose(member, Statements, now) ? StrawPoll.WithoutConditionsOf(Polls, member) : Polls,
             Statements = now,
             Stances = held is null ? Stances.Remove(member.Value) : Stances.SetItem(member.Value, held),
         };

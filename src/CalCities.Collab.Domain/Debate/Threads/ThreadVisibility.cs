@@ -15,13 +15,17 @@ public sealed class ThreadVisibility : IActorVisibility<ThreadView, ThreadEvent>
             return null;
         if (KeepsRecord(viewer, view))
             return view.WithoutRepeats();
-        var cut = view.CutFor(viewer.Member);
-        return (Moderates(viewer, view) ? cut : cut.WithoutWithheld(viewer.Member).WithOwnRequests(viewer)).WithoutRepeats();
+        var cut = view.WithPostsRedactedFor(viewer.Member);
+        if (!Moderates(viewer, view))
+            cut = cut.WithSummaryAndMotionsRedactedFor(viewer.Member).WithOwnRequests(viewer);
+        return cut.WithoutRepeats();
     }
 
     /// <summary>The hub's own programs, which put briefs on agendas, get no withdrawn brief or removed post. Others get nothing.</summary>
     public static ThreadView For(Actor? who, ThreadView view) =>
-        who is Actor.Program ? view.CutFor(Nobody).WithoutWithheld(Nobody) : ThreadView.Blank(view.Id.Stream);
+        who is Actor.Program
+            ? view.WithPostsRedactedFor(Nobody).WithSummaryAndMotionsRedactedFor(Nobody)
+            : ThreadView.Blank(view.Id.Stream);
 
     /// <summary>Judged by any view that has folded the event: what was hidden since then travels empty as well.</summary>
     public static Recorded<ThreadEvent>? For(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded)

@@ -75,7 +75,11 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     public string? League { get; init; }
 
     /// <inheritdoc cref="MeetingEvent.RollOpened.BallotMeasuresNeed" />
-    public Threshold? BallotMeasuresNeed { get; init; }
+    public Threshold? BallotMeasureThreshold { get; init; }
+
+    /// <summary>A session copies the rules that are in force as its roll opens, so that later changes don't affect it.</summary>
+    internal static Session OpenedBy(MeetingEvent.RollOpened e) =>
+        new(e.Rules, e.Power) { MinutesForm = e.MinutesForm, League = e.League, BallotMeasureThreshold = e.BallotMeasuresNeed };
 
     /// <summary>An election by ballot was reported in this meeting.</summary>
     public bool HasBallotElection { get; init; }

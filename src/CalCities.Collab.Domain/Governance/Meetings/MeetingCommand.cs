@@ -52,7 +52,7 @@ public closed partial record MeetingCommand : ICommand
     /// What is said in a noticed meeting is said in public; in one that was not noticed it is one conversation with all that is said of
     /// its subject (Gov. Code 54952.2).
     /// </summary>
-    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) =>
+    ConversationTopic? ICommand.ConversationTopicIn(StreamId to, Fact? told) =>
         this is AskToSpeak or MakeMotion or SecondMotion or RaisePoint && told is MeetingFact { IsNoticed: false } meeting
             ? new ConversationTopic(meeting.Group, meeting.Subject ?? to.Key) : null;
 

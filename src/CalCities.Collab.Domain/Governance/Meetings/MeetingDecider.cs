@@ -21,28 +21,13 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             (var actor, MeetingCommand.DropErasedFile c) => FileRules.DropErased(state, c.File, actor),
             (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, context),
             (var actor, MeetingCommand.ReportElection c) =>
-                Takeover.AddNewsOfOfficers(state, CredentialRules.ReportElection(state, c, actor), context),
+                OfficerHandover.AddOfficerChanges(state, CredentialRules.ReportElection(state, c, actor), context),
 
             // Every other command of a person, such as a ballot, goes this way.
             (Actor.Person person, _) => DecideForPerson(new MeetingContext(state, person, context), command),
 
             // A policy is one of the hub's own rules, which sends a command after an event or at a deadline.
-            (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.ReceivePostponedItem(state, c),
-            (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
-            (Actor.Policy, MeetingCommand.WithdrawFile c) => FileRules.Withdraw(state, c.Hash, DocketItemRules.ByTheHub),
-            (Actor.Policy, MeetingCommand.AddItem c) => DocketItemRules.PlaceItem(state, c, context),
-            (Actor.Policy, MeetingCommand.ReviseItem c) => DocketItemRules.ReviseItem(state, c),
-            (Actor.Policy, MeetingCommand.FollowMeasure c) => MeasureItemRules.FollowMeasure(state, c),
-            (Actor.Policy, MeetingCommand.RemovePlacedItem c) => DocketItemRules.RemovePlacedItem(state, c.Source),
-            (Actor.Policy, MeetingCommand.FindDiscussions c) => DiscussionRules.Find(state, c, context),
-            (Actor.Policy, MeetingCommand.NoteDiscussion c) => DiscussionRules.Note(state, c),
-            (Actor.Policy, MeetingCommand.RestateResolution c) => ResolutionMotionRules.Restate(state, c.Vote),
-            (Actor.Policy, MeetingCommand.NoteChangedSource c) => CorrectionRules.NoteChangedSource(state, c),
-            (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, context),
-            (Actor.Policy, MeetingCommand.SendReminder c) => InvitationRules.Remind(state, c, context.Time),
-            (Actor.Policy, MeetingCommand.SendStatements) => DisputeRules.SendStatements(state, context),
-            (Actor.Policy, MeetingCommand.HandOverOffices) =>
-                Takeover.AddNewsOfOfficers(state, Takeover.HandOverOfficesAtMidnight(state), context),
+            (Actor.Policy, _) => DecideForPolicy(state, command, context),
             _ => MeetingRefusals.OnlyPeople,
         };
 
@@ -62,9 +47,9 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         return meeting with { Journal = journal with { Checkpoints = checkpoints } };
     }
 
-    /// <summary>Folds one step of the journal, and leaves the journal itself alone.</summary>
+    /// <summary>Folds one step into the parts of the meeting that it changes, such as the votes. The journal is left alone.</summary>
     internal static Meeting FoldStep(Meeting state, Recorded<MeetingEvent> step) =>
-        MeetingFold.After(state, step, MeetingParts.ChangedBy(step.Event));
+        MeetingFold.After(state, step, partsToFold: MeetingParts.ChangedBy(step.Event));
 
     /// <summary>True for an event in the room, between the opening of the roll and the adjournment.</summary>
     internal static bool IsOfTheSession(MeetingEvent happened)
@@ -73,6 +58,40 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             return false;
         return MeetingParts.ChangedBy(happened).HasAny(Parts.Session | Parts.Lifecycle);
     }
+
+    private static Decision<MeetingEvent> DecideForPolicy(Meeting state, MeetingCommand command, DecisionContext context) => command switch
+    {
+        // An item that another meeting has postponed arrives here, and goes back if that is undone.
+        MeetingCommand.TakeOver c => TablingRules.ReceivePostponedItem(state, c),
+        MeetingCommand.HandBack c => TablingRules.HandBack(state, c),
+
+        // Items that the hub puts on the agenda, such as a committee's recommendation, follow their source.
+        MeetingCommand.AddItem c => DocketItemRules.PlaceItem(state, c, context),
+        MeetingCommand.ReviseItem c => DocketItemRules.ReviseItem(state, c),
+        MeetingCommand.RemovePlacedItem c => DocketItemRules.RemovePlacedItem(state, c.Source),
+        MeetingCommand.NoteChangedSource c => CorrectionRules.NoteChangedSource(state, c),
+        MeetingCommand.WithdrawFile c => FileRules.Withdraw(state, c.Hash, DocketItemRules.HubByline),
+
+        // A ballot measure on the agenda has been given another number.
+        MeetingCommand.FollowMeasure c => MeasureItemRules.FollowMeasure(state, c),
+
+        // Agenda items are linked to the discussions of their bills.
+        MeetingCommand.FindDiscussions c => DiscussionRules.Find(state, c, context),
+        MeetingCommand.NoteDiscussion c => DiscussionRules.Note(state, c),
+
+        // The outcome of a vote on a conference resolution is sent to that resolution again.
+        MeetingCommand.RestateResolution c => ResolutionMotionRules.Restate(state, c.Vote),
+
+        // The group's roster has changed during the meeting.
+        MeetingCommand.ReviseRoll => RollRules.ReviseRoll(state, context),
+
+        // These are sent at a deadline.
+        MeetingCommand.SendReminder c => InvitationRules.Remind(state, c, context.Time),
+        MeetingCommand.SendStatements => DisputeRules.SendStatements(state, context),
+        MeetingCommand.HandOverOffices =>
+            OfficerHandover.AddOfficerChanges(state, OfficerHandover.HandOverOfficesAtMidnight(state), context),
+        _ => MeetingRefusals.OnlyPeople,
+    };
 
     /// <summary>The command's own rule decides first. Rules that apply to every command can then refuse it, or add events.</summary>
     private static Decision<MeetingEvent> DecideForPerson(MeetingContext context, MeetingCommand command)
@@ -84,8 +103,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         decision = DiscussionRules.UnlinkDiscussionIfBillChanges(meeting, decision);
         decision = SpeakingRules.EndSpeechIfPublicCommentEnds(meeting, decision, context.Time);
 
-        // Takeover adds an event for the group if the decision changes who is to hold an office.
-        decision = Takeover.AddNewsOfOfficers(meeting, decision, decisionContext);
+        // The group is told if the decision changes who is to hold an office.
+        decision = OfficerHandover.AddOfficerChanges(meeting, decision, decisionContext);
         return DisputeRules.CloseSettledDisputes(context, decision);
     }
 
@@ -102,6 +121,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
             return ScheduleRules.Schedule(context, schedule);
         if (context.Meeting is Meeting.Unscheduled)
             return MeetingRefusals.NoSuchMeeting;
+
+        // The roll follows the group's roster, so only the hub revises it.
         if (command is MeetingCommand.ReviseRoll)
             return MeetingRefusals.OnlyByRoster;
 
@@ -114,12 +135,15 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     /// <summary>A correction changes earlier steps, so the meeting is folded again from before the first changed step.</summary>
     private static Meeting FoldCorrection(Meeting state, Recorded<MeetingEvent> recorded, RecordCorrected correction)
     {
-        var journal = state.Journal.After(recorded);
-        var correctionStep = journal.Steps[^1];
-        var earlierSteps = journal.Steps.RemoveAt(journal.Steps.Count - 1);
+        // Adding a correction to the journal rewrites the steps that it changes, and appends the correction itself.
+        var oldJournal = state.Journal;
+        var newJournal = oldJournal.After(recorded);
+        var correctionStep = newJournal.Steps[^1];
+        var rewrittenSteps = newJournal.Steps.RemoveAt(newJournal.Steps.Count - 1);
 
-        var (corrected, checkpoints) = state.Journal.FoldCorrected(correction, earlierSteps);
+        // The old journal knows which steps are unchanged, and so which checkpoint to start from.
+        var (corrected, checkpoints) = oldJournal.FoldCorrected(correction, rewrittenSteps);
         var meeting = FoldStep(corrected, correctionStep);
-        return meeting with { Journal = journal with { Checkpoints = checkpoints } };
+        return meeting with { Journal = newJournal with { Checkpoints = checkpoints } };
     }
 }

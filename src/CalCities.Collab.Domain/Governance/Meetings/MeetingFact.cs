@@ -10,7 +10,7 @@ namespace CalCities.Collab.Meetings;
 /// What other slices may know of a meeting. IsNoticed: in session under an agenda that was posted in time. Subject: the bill that is up.
 /// </summary>
 public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Starts, bool IsNoticed, bool HasEnded, string? Subject)
-    : Threads.RoomFact
+    : Threads.MeetingSessionFact
 {
     /// <summary>A command is given at most 64 facts.</summary>
     private const int MaxParents = 50;

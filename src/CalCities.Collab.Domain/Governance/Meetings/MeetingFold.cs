@@ -7,36 +7,36 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>
 /// Applies an event to a meeting, by passing the event to the fold of each part that it changes, such as the agenda or the votes.
-/// Each fold of the session sees the session as it was before the event, and returns only its own part.
+/// A meeting's plan holds all that exists outside its session: the agenda, who will be absent, and the minutes. A meeting is Sitting,
+/// and has a session, from the moment its roll opens. Each fold of the session sees the session as it was before the event.
 /// </summary>
 internal static class MeetingFold
 {
-    /// <param name="parts">The parts that the event changes, from <see cref="MeetingParts.ChangedBy"/>.</param>
-    public static Meeting After(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
+    /// <param name="partsToFold">The parts that the event changes, from <see cref="MeetingParts.ChangedBy"/>.</param>
+    public static Meeting After(Meeting meeting, Recorded<MeetingEvent> recorded, Parts partsToFold)
     {
-        if (parts.HasFlag(Parts.Agenda))
+        if (partsToFold.HasFlag(Parts.Agenda))
             meeting = WithPlan(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
-        if (parts.HasFlag(Parts.Absences))
+        if (partsToFold.HasFlag(Parts.Absences))
             meeting = WithPlan(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
 
         // A late record is the clerk's account of a meeting that was held without the hub.
-        if (parts.HasFlag(Parts.LateRecord))
+        if (partsToFold.HasFlag(Parts.LateRecord))
             meeting = WithPlan(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
 
-        // A vote can still be corrected or voided after the adjournment.
-        var changesPastResult = recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true };
-        if (changesPastResult && meeting is Meeting.Adjourned ended)
+        // FoldSession needs a sitting meeting, but a closed vote can still be corrected or voided after the adjournment.
+        if (meeting is Meeting.Adjourned ended && ChangesClosedVote(recorded.Event))
             meeting = ended with { Session = ended.Session with { Votes = VotesFold.After(ended.Session, recorded) } };
-        else if (parts.HasAny(Parts.Session))
-            meeting = FoldSession(meeting, recorded, parts);
+        else if (partsToFold.HasAny(Parts.Session))
+            meeting = FoldSession(meeting, recorded, partsToFold);
 
         if (recorded.Event is MeetingEvent.Reported reported)
             meeting = FoldReport(meeting, reported);
-        if (parts.HasFlag(Parts.Lifecycle))
+        if (partsToFold.HasFlag(Parts.Lifecycle))
             meeting = FoldLifecycle(meeting, recorded);
 
         // The minutes also keep track of every event to which the clerk may later add a note.
-        if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
+        if (partsToFold.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
             meeting = WithPlan(meeting, meeting.ItsPlan with { Minutes = MinutesFold.After(meeting.ItsPlan.Minutes, recorded) });
         return meeting;
     }
@@ -45,17 +45,20 @@ internal static class MeetingFold
     public static UnreachableException CannotFollow(Recorded<MeetingEvent> recorded) =>
         new($"{recorded.Event.GetType().Name} can't follow here: {recorded.Stream}, version {recorded.Version}.");
 
-    private static Meeting.Sitting FoldSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
+    private static bool ChangesClosedVote(MeetingEvent happened) =>
+        happened is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true };
+
+    private static Meeting.Sitting FoldSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts partsToFold)
     {
         if (meeting is not Meeting.Sitting(var plan, var before))
             throw CannotFollow(recorded);
 
         var after = before with
         {
-            Roll = parts.HasFlag(Parts.Roll) ? RollFold.After(before, recorded) : before.Roll,
-            Business = parts.HasFlag(Parts.Business) ? BusinessFold.After(before, plan, recorded) : before.Business,
-            Speakers = parts.HasFlag(Parts.Speakers) ? SpeakersFold.After(before, recorded) : before.Speakers,
-            Votes = parts.HasFlag(Parts.Votes) ? VotesFold.After(before, recorded) : before.Votes,
+            Roll = partsToFold.HasFlag(Parts.Roll) ? RollFold.After(before, recorded) : before.Roll,
+            Business = partsToFold.HasFlag(Parts.Business) ? BusinessFold.After(before, plan, recorded) : before.Business,
+            Speakers = partsToFold.HasFlag(Parts.Speakers) ? SpeakersFold.After(before, recorded) : before.Speakers,
+            Votes = partsToFold.HasFlag(Parts.Votes) ? VotesFold.After(before, recorded) : before.Votes,
         };
         return new Meeting.Sitting(plan, after);
     }
@@ -71,17 +74,21 @@ internal static class MeetingFold
             return meeting;
 
         var before = sitting.Session;
-        var isElection = e.Subject == CredentialRules.Election;
-
-        // Meetings that began under an older form of the minutes don't record how their items ended.
-        var endsItem = isElection && before.RecordsHowItemsEnd();
-        var after = WithWinners(before, e) with
-        {
-            HasReport = true,
-            HasBallotElection = before.HasBallotElection || isElection,
-            Business = endsItem ? before.Business.Ending(ItemEnding.Received) : before.Business,
-        };
+        var after = WithWinners(before, e) with { HasReport = true };
+        if (e.IsElectionResult())
+            after = AfterElectionResult(after);
         return sitting with { Session = after };
+    }
+
+    /// <summary>Receiving an election's result ends the current agenda item.</summary>
+    private static Session AfterElectionResult(Session session)
+    {
+        var after = session with { HasBallotElection = true };
+
+        // Earlier releases didn't record how items end, and their meetings must keep the minutes that were approved.
+        if (!session.RecordsHowItemsEnd())
+            return after;
+        return after with { Business = session.Business.WithItemEnded(ItemEnding.Received) };
     }
 
     /// <summary>The winners of a second vote for the same office replace those of the first.</summary>
@@ -99,6 +106,8 @@ internal static class MeetingFold
     {
         (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(AgendaFold.Scheduled(e)),
         (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new Roll(), e),
+
+        // Until the call to order, the roll can be opened again with other seats or rules.
         (Meeting.Sitting(var plan, var session), MeetingEvent.RollOpened e) => Opened(plan, session.Roll, e),
 
         // A roll that was opened by mistake can be closed again, which returns the meeting to Planned.
@@ -106,7 +115,7 @@ internal static class MeetingFold
         (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded) =>
             new Meeting.Adjourned(plan, session),
 
-        // A confirmed late record is replayed as a session: its events follow this one, up to LateRecordEnded.
+        // Confirming a late record reopens the session. The record's events follow, and LateRecordEnded adjourns the meeting again.
         ({ ItsSession: { } session }, MeetingEvent.LateRecordConfirmed) =>
             new Meeting.Sitting(meeting.ItsPlan, LateRecordFold.Opened(session)),
         (_, MeetingEvent.Cancelled) => new Meeting.Cancelled(meeting.ItsPlan),
@@ -114,13 +123,7 @@ internal static class MeetingFold
     };
 
     private static Meeting.Sitting Opened(MeetingPlan plan, Roll before, MeetingEvent.RollOpened e) =>
-        new(plan, new Session(e.Rules, e.Power)
-        {
-            Roll = RollFold.Opened(before, e),
-            MinutesForm = e.MinutesForm,
-            League = e.League,
-            BallotMeasuresNeed = e.BallotMeasuresNeed,
-        });
+        new(plan, Session.OpenedBy(e) with { Roll = RollFold.Opened(before, e) });
 
     private static Meeting WithPlan(Meeting meeting, MeetingPlan plan) => meeting switch
     {

@@ -29,7 +29,7 @@ public closed record ReferralCommand : ICommand
     Pace ICommand.Pace => this is SendView or Answer or Comment ? Pace.Writing : Pace.Ordinary;
 
     /// <summary>What a council member writes here is part of the one conversation on the bill, as a post in its thread is.</summary>
-    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => this switch
+    ConversationTopic? ICommand.ConversationTopicIn(StreamId to, Fact? told) => this switch
     {
         SendView c => new ConversationTopic(c.Group, to.Key),
         Answer c => new ConversationTopic(c.Committee, to.Key),

@@ -16,7 +16,7 @@ public closed record BillListCommand : ICommand
     };
 
     /// <summary>A note or a position on a shared list says something about a bill to others, as a post does.</summary>
-    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) =>
+    ConversationTopic? ICommand.ConversationTopicIn(StreamId to, Fact? told) =>
         this is Edit { Bills: [var bill] } edit && edit.StatesView() && told is BillListFact { Sharing.IsPrivate: false } list
             ? new ConversationTopic(list.Sharing.Group, bill.Value)
             : null;

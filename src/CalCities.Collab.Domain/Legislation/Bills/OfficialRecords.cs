@@ -24,7 +24,7 @@ public static partial class OfficialRecords
         return
         [
             .. from hearing in rolls.Select(day => day.Key).Union(rows.Select(day => day.Key))
-               where hearing.IsReal
+               where hearing.IsWellFormed
                orderby hearing.Day
                let name = bill.Committees.GetValueOrDefault(hearing.Committee)?.Name ?? ""
                select new OfficialRecord(hearing, name, [.. rolls[hearing]], rows[hearing].LastOrDefault())
@@ -46,7 +46,7 @@ public static partial class OfficialRecords
                 : news?.Kind == BillNewsKind.OnSuspense ? InCommittee(bill, SuspenseReport(action, news), news)
                 : news?.Kind == BillNewsKind.PassedHouse ? OnFloor(bill, action, news)
                 : null;
-            if (row is { Hearing.IsReal: true })
+            if (row is { Hearing.IsWellFormed: true })
                 yield return row;
         }
     }

@@ -21,7 +21,7 @@ public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand
         var committee = new CommitteeId(context.To.Key);
         if (context.Actor is not Actor.Person by || HearingRights.Manage.Validate(Relations.Of(context.Actor)) is not null)
             return HearingRefusals.OnlyStaff;
-        if (!committee.IsReal)
+        if (!committee.IsWellFormed)
             return HearingRefusals.NoSuchCommittee;
         return command switch
         {

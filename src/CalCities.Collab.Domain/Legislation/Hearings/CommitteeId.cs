@@ -8,7 +8,7 @@ public readonly partial record struct CommitteeId(string Value) : IAggregateId<C
     public StreamId Stream => new("committee", Value);
 
     /// <summary>Whether any committee can be called so.</summary>
-    public bool IsReal => Pattern().IsMatch(Value ?? "");
+    public bool IsWellFormed => Pattern().IsMatch(Value ?? "");
 
     public override string ToString() => Value;
 

@@ -12,14 +12,14 @@ public closed record HearingCommand : ICommand
 
     ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) => this switch
     {
-        CheckLetters when new HearingId(to.Key) is { IsReal: true } hearing => [new CommitteeId(hearing.Committee).Stream],
+        CheckLetters when new HearingId(to.Key) is { IsWellFormed: true } hearing => [new CommitteeId(hearing.Committee).Stream],
         Report { Moment.Ayes: not null } or MarkVote or ReportRoll => [LegislatureId.California.Stream],
         _ => Needs,
     };
 
     /// <summary>What an extract of the Legislature says: the committee's name (empty: not told), its sittings (null: not told), and the bills that are new or gone.</summary>
     [Kind("hearings.observe")]
-    public sealed record Observe(string Committee, ImmutableArray<Sitting>? Sittings, ImmutableArray<SeenBill> Bills) : HearingCommand
+    public sealed record Observe(string Committee, ImmutableArray<Sitting>? Sittings, ImmutableArray<BillListing> Bills) : HearingCommand
     {
         /// <summary>It is a day's news, which holds what is new and may leave out what stays.</summary>
         public bool IsNews { get; init; }
@@ -27,7 +27,7 @@ public closed record HearingCommand : ICommand
 
     /// <summary>What the bill's own history says of it; by the hub's rule alone.</summary>
     [Kind("hearings.tell")]
-    public sealed record ListFromHistory(SeenBill Bill) : HearingCommand;
+    public sealed record ListFromHistory(BillListing Bill) : HearingCommand;
 
     /// <summary>All that the Legislature has published of a bill here; by the hub's rule alone.</summary>
     [Kind("hearings.take-record")]
@@ -48,11 +48,11 @@ public closed record HearingCommand : ICommand
 
     /// <summary>Staff put a bill on the list, or say what became of one there.</summary>
     [Kind("hearings.list")]
-    public sealed record List(SeenBill Bill) : HearingCommand
+    public sealed record List(BillListing Bill) : HearingCommand
     {
         public override ImmutableArray<StreamId> Needs => [Bill.Bill.Stream];
 
-        /// <summary><see cref="HearingView.StaffEntryOn"/> as the sender saw it. Null replaces whatever is there.</summary>
+        /// <summary><see cref="HearingView.DescribeStaffStatus"/> as the sender saw it. Null replaces whatever is there.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Replaces { get; init; }
     }
@@ -108,7 +108,7 @@ public closed record HearingCommand : ICommand
 }
 
 /// <summary>A bill of a hearing as one source has it. Item: its place in the file, where known; MovedTo: where it says so.</summary>
-public sealed record SeenBill(BillId Bill, int? Item, HearingStatus Says, DateOnly? MovedTo)
+public sealed record BillListing(BillId Bill, int? Item, HearingStatus Says, DateOnly? MovedTo)
 {
     /// <summary>"AB 831: postponed, item 4".</summary>
     public string InWords()

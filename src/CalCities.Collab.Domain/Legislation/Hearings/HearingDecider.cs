@@ -29,7 +29,7 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
     public static Decision<HearingEvent> Decide(HearingView state, HearingCommand command, DecisionContext context)
     {
         var hearing = new HearingId(context.To.Key);
-        if (!hearing.IsReal)
+        if (!hearing.IsWellFormed)
             return HearingRefusals.NoSuchHearing;
         if (RightFor(command)?.Validate(Relations.Of(context.Actor)) is { } refusal)
             return refusal;

@@ -126,6 +126,7 @@ public enum ListSource
 /// <summary>What became of a bill's hearing.</summary>
 public enum HearingStatus
 {
+    /// <summary>The Legislature's word for a bill that is scheduled to be heard.</summary>
     Set = 0,
     Postponed = 1,
     Cancelled = 2,

@@ -6,14 +6,14 @@ namespace CalCities.Collab.Hearings;
 public sealed record HearingFact(TimeOnly? Clock, ImmutableArray<HearingDecision> Decisions) : Fact
 {
     internal static HearingFact Of(HearingView view) => new(
-        view.When.Min(sitting => HearingClock.In(sitting.Time)),
+        view.CorrectedSittings.Min(sitting => HearingClock.In(sitting.Time)),
         [.. view.Bills.Select(DecisionOn).OfType<HearingDecision>()]);
 
     private static HearingDecision? DecisionOn(BillHeard bill) =>
         HearingDecision.Of(bill.Bill, bill.LastNotified?.Outcome, ReportedAt(bill));
 
     private static DateTimeOffset? ReportedAt(BillHeard bill) =>
-        bill.Entries.LastOrDefault(entry => entry is { IsConfirmed: true, StruckBy: null } && BillHeard.Ends(entry.Moment.Kind))?.At;
+        bill.Reports.LastOrDefault(entry => entry is { IsConfirmed: true, TakenBackBy: null } && BillHeard.IsResult(entry.Moment.Kind))?.At;
 }
 
 /// <summary>A committee or floor has acted on a bill, by staff's word or the Legislature's.</summary>

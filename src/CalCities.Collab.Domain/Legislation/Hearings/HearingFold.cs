@@ -8,6 +8,8 @@ internal static class HearingFold
     public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
     {
         HearingEvent.Announced e => view with { Committee = HearingView.FirstNonEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
+
+        // Staff have corrected the hearing's time or room, or canceled it.
         HearingEvent.Arranged e => view with { StaffArrangement = e.Words },
 
         // Rearranged only triggers notices. The new time or room is in the event that was recorded with it.
@@ -46,9 +48,10 @@ internal static class HearingFold
         var before = FindOrCreate(view, listed.Bill, listed.Number);
         var after = before.ListedBy(source, listed);
 
-        // A bill that is added to a canceled hearing is recorded as canceled too, whatever its source says.
-        var recordedStatus = listed.Now;
-        if (recordedStatus == HearingStatus.Cancelled && after.Standing != HearingStatus.Cancelled)
+        // The event also has the status that the decider gave the bill. In a canceled hearing that is Cancelled, whatever the
+        // Legislature says of the bill. It is stored as staff's status, which outranks the Legislature's.
+        var decidedStatus = listed.Now;
+        if (decidedStatus == HearingStatus.Cancelled && after.Status != HearingStatus.Cancelled)
             after = after with { StaffStatus = HearingStatus.Cancelled };
 
         var isStaffStatusUnchanged = after.StaffStatus == before.StaffStatus;
@@ -63,19 +66,20 @@ internal static class HearingFold
     private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
     {
         var bill = e.Mark.ApplyTo(view.Find(e.Bill)!);
-        return WithBill(view, bill) with { BillInRollCall = e.Bill, MarkCount = view.MarkCount + 1 };
+        return WithBill(view, bill) with { BillInRollCall = e.Bill, EnteredVoteCount = view.EnteredVoteCount + 1 };
     }
 
     private static HearingView Reported(HearingView view, HearingEvent.Reported e, Recorded<HearingEvent> recorded)
     {
-        var entry = new HearingEntry(e.Entry, e.Moment, recorded.Time, recorded.Actor.Member, e.By, e.IsConfirmed, StruckBy: null)
+        var report = new HearingReport(
+            Number: e.Entry, e.Moment, recorded.Time, recorded.Actor.Member, e.By, e.IsConfirmed, TakenBackBy: null)
         {
             Seats = e.Seats,
             Votes = e.Votes ?? [],
         };
         var before = view.Find(e.Bill)!;
-        var after = before with { Entries = before.Entries.Add(entry) };
-        return WithNewOutcome(view, after, recorded) with { LastEntry = e.Entry, BillInRollCall = null };
+        var after = before with { Reports = before.Reports.Add(report) };
+        return WithNewOutcome(view, after, recorded) with { LastReportNumber = e.Entry, BillInRollCall = null };
     }
 
     private static HearingView ResultsReported(HearingView view, HearingEvent.ResultsReported e, Recorded<HearingEvent> recorded)
@@ -91,15 +95,15 @@ internal static class HearingFold
 
     private static HearingView Confirmed(HearingView view, HearingEvent.Confirmed e, Recorded<HearingEvent> recorded)
     {
-        var bill = view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { IsConfirmed = true });
+        var bill = view.BillWithReport(e.Entry).WithReportChanged(e.Entry, report => report with { IsConfirmed = true });
         return WithNewOutcome(view, bill, recorded);
     }
 
     /// <summary>A report that is struck (taken back) stays in the list, marked with who struck it.</summary>
     private static HearingView Struck(HearingView view, HearingEvent.Struck e, Recorded<HearingEvent> recorded)
     {
-        var bill = view.BillOf(e.Entry).WithEntry(e.Entry, entry => entry with { StruckBy = e.By });
-        bill = RollMark.AfterStrike(bill, e.By);
+        var bill = view.BillWithReport(e.Entry).WithReportChanged(e.Entry, report => report with { TakenBackBy = e.By });
+        bill = RollMark.WithoutVotesOfStruckRoll(bill, e.By);
         return WithNewOutcome(view, bill, recorded);
     }
 
@@ -121,12 +125,13 @@ internal static class HearingFold
     /// <summary>Puts a changed bill into the view, with its outcome worked out again.</summary>
     private static HearingView WithNewOutcome(HearingView view, BillHeard bill, Recorded<HearingEvent> recorded)
     {
-        var outcome = Outcomes.Of(bill.Entries, bill.Record);
+        var outcome = Outcomes.Of(bill.Reports, bill.Record);
 
         // RollCalled events are only in old logs, and followers were never notified of them.
         if (recorded.Event is HearingEvent.RollCalled)
             return WithBill(view, bill with { Outcome = outcome });
 
+        // Followers are notified only of confirmed results, which ToldOutcome works out from the bill's reports.
         var notified = ToldOutcome.After(bill, recorded.Version);
         return WithBill(view, bill with { Outcome = outcome, LastNotified = notified });
     }

@@ -15,8 +15,8 @@ public readonly partial record struct HearingId(string Value)
 
     public static HearingId Of(string committee, DateOnly day) => new(string.Create(CultureInfo.InvariantCulture, $"{committee}-{day:yyyy-MM-dd}"));
 
-    /// <summary>Whether any hearing can be called so; the rest may be asked of no other.</summary>
-    public bool IsReal => Pattern().IsMatch(Value ?? "") && DateOnly.TryParseExact(Value.AsSpan(Value!.Length - 10), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);
+    /// <summary>True if the id is well formed. Check this before reading its parts.</summary>
+    public bool IsWellFormed => Pattern().IsMatch(Value ?? "") && DateOnly.TryParseExact(Value.AsSpan(Value!.Length - 10), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);
 
     /// <summary>"CX15": an Assembly committee; "CS82": one of the Senate's; "AFLOOR", "SFLOOR".</summary>
     public string Committee => Value[..^11];

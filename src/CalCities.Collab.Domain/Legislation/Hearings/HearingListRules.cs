@@ -15,13 +15,13 @@ internal static class HearingListRules
             return HearingRefusals.BadWords;
         if (bill.Says == HearingStatus.Moved && (bill.MovedTo is null || bill.MovedTo <= hearing.Day))
             return HearingRefusals.DayMissing;
-        if (Edits.WouldOverwrite(c.Replaces, state.StaffEntryOn(bill.Bill), bill.InWords()))
+        if (Edits.WouldOverwrite(c.Replaces, state.DescribeStaffStatus(bill.Bill), bill.InWords()))
             return Edits.SavedMeanwhile;
         return List(state, ListSource.Staff, [bill], by);
     }
 
     /// <summary>Records the bills of which this source says something new. A source that repeats itself records nothing.</summary>
-    public static Decision<HearingEvent> List(HearingView state, ListSource source, ImmutableArray<SeenBill> bills, Byline? by)
+    public static Decision<HearingEvent> List(HearingView state, ListSource source, ImmutableArray<BillListing> bills, Byline? by)
     {
         if (bills.Any(bill => bill.Bill.Number is null))
             return HearingRefusals.NoSuchBill;
@@ -35,17 +35,17 @@ internal static class HearingListRules
 
     /// <summary>Canceling a hearing cancels each of its bills, so that their followers are told.</summary>
     public static Decision<HearingEvent> CancelAll(HearingView state, Byline by) =>
-        SetAll(state, state.Bills.Where(bill => bill.Standing == HearingStatus.Set), HearingStatus.Cancelled, by);
+        SetAll(state, state.Bills.Where(bill => bill.Status == HearingStatus.Set), HearingStatus.Cancelled, by);
 
     /// <summary>Only the bills that were canceled with the hearing come back with it.</summary>
     public static Decision<HearingEvent> RestoreAll(HearingView state, Byline by) =>
         SetAll(state, state.Bills.Where(bill => bill.WasCancelledWithHearing), HearingStatus.Set, by);
 
     private static Decision<HearingEvent> SetAll(HearingView state, IEnumerable<BillHeard> bills, HearingStatus status, Byline by) =>
-        List(state, ListSource.Staff, [.. bills.Select(bill => new SeenBill(bill.Bill, null, status, null))], by);
+        List(state, ListSource.Staff, [.. bills.Select(bill => new BillListing(bill.Bill, null, status, null))], by);
 
     /// <summary>Null if the source has said this of the bill before.</summary>
-    private static ListedBill? ChangeOf(HearingView state, ListSource source, SeenBill bill)
+    private static ListedBill? ChangeOf(HearingView state, ListSource source, BillListing bill)
     {
         var listed = new ListedBill(bill.Bill, bill.Bill.Number!.ToString(), bill.Item, bill.Says, bill.MovedTo, default);
         var before = state.Find(bill.Bill);
@@ -55,10 +55,10 @@ internal static class HearingListRules
 
     /// <summary>A bill that is set for a canceled hearing is canceled too, unless staff said otherwise of that bill.</summary>
     private static HearingStatus StatusOf(BillHeard bill, HearingView state) =>
-        state.IsCancelled && bill is { Standing: HearingStatus.Set, StaffStatus: null } ? HearingStatus.Cancelled : bill.Standing;
+        state.IsCancelled && bill is { Status: HearingStatus.Set, StaffStatus: null } ? HearingStatus.Cancelled : bill.Status;
 
     /// <summary>The day that staff had moved the bill to, if they now take it back or the Legislature names another.</summary>
-    private static DateOnly? WithdrawnDay(BillHeard? before, ListSource source, SeenBill bill)
+    private static DateOnly? WithdrawnDay(BillHeard? before, ListSource source, BillListing bill)
     {
         if (before is not { StaffStatus: HearingStatus.Moved })
             return null;

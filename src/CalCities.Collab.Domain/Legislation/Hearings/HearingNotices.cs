@@ -36,10 +36,10 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
             HearingEvent.ResultsReported e => e.Results.SelectMany(result => Settle(hearing, view, result.Bill)),
             HearingEvent.RecordTaken e => [.. Settle(hearing, view, e.Bill), .. NotifyOverruled(hearing, view, view.Find(e.Bill)!)],
             HearingEvent.Confirmed e =>
-                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. StopAsking(hearing, view.BillOf(e.Entry))],
+                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. StopAsking(hearing, view.BillWithReport(e.Entry))],
             HearingEvent.Struck e =>
             [
-                new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillOf(e.Entry)),
+                new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillWithReport(e.Entry)),
                 .. NotifyStruck(hearing, view, e),
             ],
             HearingEvent.LettersDueSoon e => e.Bills.Select((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
@@ -63,27 +63,27 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     private static NoticeAction[] NotifyStruck(HearingId hearing, HearingView view, HearingEvent.Struck e)
     {
-        var bill = view.BillOf(e.Entry);
-        var entry = bill.Entries.First(one => one.Entry == e.Entry);
+        var bill = view.BillWithReport(e.Entry);
+        var entry = bill.Reports.First(one => one.Number == e.Entry);
         var sentence = $"{e.By.DisplayName} took back the result that you reported on {bill.Number}.";
-        return BillHeard.Ends(entry.Moment.Kind) ? [NotifyReporter(hearing, view, entry, sentence)] : [];
+        return BillHeard.IsResult(entry.Moment.Kind) ? [NotifyReporter(hearing, view, entry, sentence)] : [];
     }
 
     private static NoticeAction[] NotifyOverruled(HearingId hearing, HearingView view, BillHeard bill)
     {
-        var entry = bill.Entries.LastOrDefault(one => one.StruckBy is null && BillHeard.Ends(one.Moment.Kind));
-        if (entry is null || bill.Overruled() is null)
+        var entry = bill.Reports.LastOrDefault(one => one.TakenBackBy is null && BillHeard.IsResult(one.Moment.Kind));
+        if (entry is null || bill.OverruledOutcome() is null)
             return [];
         return [NotifyReporter(hearing, view, entry,
             $"The official result on {bill.Number} differs from yours: {bill.Outcome!.InWords()}.")];
     }
 
-    private static Notify NotifyReporter(HearingId hearing, HearingView view, HearingEntry entry, string sentence)
+    private static Notify NotifyReporter(HearingId hearing, HearingView view, HearingReport entry, string sentence)
     {
         var notice = new Notice(ReportLost, SubjectId.Of(hearing.Stream), TitleOf(hearing, view), sentence, $"/hearings/{hearing}")
         {
             Excerpt = $"You reported: {entry.Moment.InWords()}",
-            Key = FormattableString.Invariant($"lost/{hearing}/{entry.Entry}"),
+            Key = FormattableString.Invariant($"lost/{hearing}/{entry.Number}"),
         };
         return new(Audience.Of(entry.Who), notice) { Once = new() };
     }
@@ -92,9 +92,9 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     private static IEnumerable<NoticeAction> NotifyNext(HearingId hearing, HearingView view, HearingEvent.Reported e)
     {
         var bill = view.Find(e.Bill)!;
-        if (bill.Entries.Count(entry => entry.StruckBy is null) == 1)
+        if (bill.Reports.Count(entry => entry.TakenBackBy is null) == 1)
             yield return new Retract(SubjectOf(e.Bill), NextKey(hearing));
-        if (bill.OpeningEntry != e.Entry || view.Waiting().FirstOrDefault() is not { } next)
+        if (bill.OpeningReportNumber != e.Entry || view.Waiting().FirstOrDefault() is not { } next)
             yield break;
         var sentence = $"{next.Number} is next at the {TitleOf(hearing, view)}.";
         var notice = new Notice(Next, SubjectOf(next.Bill), next.Number, sentence, $"/hearings/{hearing}")
@@ -114,11 +114,11 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     /// <summary>Once a result is settled, earlier reports on the bill no longer need staff.</summary>
     private static NoticeAction[] StopAsking(HearingId hearing, BillHeard bill) =>
-        bill.NeedsNoConfirming ? [new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill))] : [];
+        bill.HasSettledResult ? [new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill))] : [];
 
     /// <summary>A result that comes without the bill's having been up also ends its being next.</summary>
     private static NoticeAction[] Settle(HearingId hearing, HearingView view, BillId bill) =>
-        view.Bills.Any(one => one.OpeningEntry is not null)
+        view.Bills.Any(one => one.OpeningReportNumber is not null)
         ? [.. StopAsking(hearing, view.Find(bill)!), new Retract(SubjectOf(bill), NextKey(hearing))]
         : StopAsking(hearing, view.Find(bill)!);
 
@@ -154,7 +154,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     private static string ReportsKey(HearingId hearing, BillId bill) => $"report/{hearing}/{bill}";
 
     private static string ReportKey(HearingId hearing, HearingView view, int entry) =>
-        FormattableString.Invariant($"{ReportsKey(hearing, view.BillOf(entry).Bill)}/{entry}");
+        FormattableString.Invariant($"{ReportsKey(hearing, view.BillWithReport(entry).Bill)}/{entry}");
 
     private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterRemindersFor(hearing.Committee)}/{hearing}";
 }

@@ -10,7 +10,7 @@ public static class HearingResultRules
     {
         if (state.IsCancelled)
             return HearingRefusals.CalledOff;
-        var start = state.When.Min(sitting => HearingClock.In(sitting.Time));
+        var start = state.CorrectedSittings.Min(sitting => HearingClock.In(sitting.Time));
         if (now >= California.At(hearing.Day, start ?? TimeOnly.MaxValue))
             return null;
 
@@ -33,16 +33,16 @@ public static class HearingResultRules
             return HearingRefusals.NoSuchEntry;
         if (report.IsConfirmed)
             return Decision<HearingEvent>.Accept();
-        return new HearingEvent.Confirmed(entry, by) { Bill = state.BillOf(entry).Bill };
+        return new HearingEvent.Confirmed(entry, by) { Bill = state.BillWithReport(entry).Bill };
     }
 
     internal static Decision<HearingEvent> Strike(HearingView state, int entry, Actor.Person person, Byline by)
     {
         if (FindReport(state, entry) is not { } report)
             return HearingRefusals.NoSuchEntry;
-        if (!HearingRights.MayStrike(new Viewer(person.Member, person.Profile), report))
+        if (!HearingRights.MayTakeBack(new Viewer(person.Member, person.Profile), report))
             return HearingRefusals.NotYours;
-        return new HearingEvent.Struck(entry, by) { Bill = state.BillOf(entry).Bill };
+        return new HearingEvent.Struck(entry, by) { Bill = state.BillWithReport(entry).Bill };
     }
 
     internal static Decision<HearingEvent> TakeRecord(HearingView state, HearingCommand.TakeRecord c)
@@ -54,10 +54,10 @@ public static class HearingResultRules
         return new HearingEvent.RecordTaken(c.Bill, number.ToString(), c.Record);
     }
 
-    private static HearingEntry? FindReport(HearingView state, int entry) =>
-        ReportsOf(state).FirstOrDefault(report => report.Entry == entry);
+    private static HearingReport? FindReport(HearingView state, int entry) =>
+        ReportsOf(state).FirstOrDefault(report => report.Number == entry);
 
     /// <summary>Those that nobody has struck.</summary>
-    private static IEnumerable<HearingEntry> ReportsOf(HearingView state) =>
-        state.Bills.SelectMany(bill => bill.Entries).Where(entry => entry.StruckBy is null);
+    private static IEnumerable<HearingReport> ReportsOf(HearingView state) =>
+        state.Bills.SelectMany(bill => bill.Reports).Where(entry => entry.TakenBackBy is null);
 }

@@ -32,5 +32,5 @@ public sealed class HearingRights : IRights
 
     public static bool MayReport(Profile profile) => Report.Allows(profile.To(GroupId.Board));
 
-    public static bool MayStrike(Viewer viewer, HearingEntry entry) => Strike.Allows(Relations.Of(viewer.Profile) | (entry.Who == viewer.Member ? ActorKinds.Oneself : ActorKinds.Nobody));
+    public static bool MayTakeBack(Viewer viewer, HearingReport entry) => Strike.Allows(Relations.Of(viewer.Profile) | (entry.Who == viewer.Member ? ActorKinds.Oneself : ActorKinds.Nobody));
 }

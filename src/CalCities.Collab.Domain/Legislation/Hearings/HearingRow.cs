@@ -19,7 +19,7 @@ public sealed record HearingBillRow(
 
     public DateTimeOffset? LastReport { get; init; }
 
-    /// <summary>Its <see cref="BillHeard.Settled"/> outcome, without the members' names.</summary>
+    /// <summary>Its <see cref="BillHeard.ConfirmedOutcome"/> outcome, without the members' names.</summary>
     public HearingOutcome? Outcome { get; init; }
 
     /// <summary>Empty where the hub doesn't have the bill.</summary>
@@ -32,11 +32,11 @@ public sealed record HearingBillRow(
 /// <summary>A hearing in a list.</summary>
 /// <param name="Committee">As people say it: "Assembly Local Government".</param>
 /// <param name="Clock">Null where it begins after something else.</param>
-/// <param name="Heard">When the last report came from the room.</param>
+/// <param name="LastReportAt">When the last report came from the room.</param>
 /// <param name="Count">All bills that are still to be heard. Bills holds those that matter to someone here.</param>
 public sealed record HearingRow(
     HearingId Hearing, string Committee, TimeOnly? Clock, string Room, bool IsCancelled, DateTimeOffset LettersDue, bool IsDueKnown,
-    DateTimeOffset? Heard, int Count, ImmutableArray<HearingBillRow> Bills)
+    DateTimeOffset? LastReportAt, int Count, ImmutableArray<HearingBillRow> Bills)
 {
     /// <summary>Committees finish in some hours; without a word for longer it is over or nobody is there.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromHours(3);
@@ -53,7 +53,7 @@ public sealed record HearingRow(
     /// <summary>Every bill that was to be heard has its result.</summary>
     public bool IsOver { get; init; }
 
-    public bool IsLive(DateTimeOffset now) => !IsOver && Heard is { } heard && now - heard < Silence
+    public bool IsLive(DateTimeOffset now) => !IsOver && LastReportAt is { } heard && now - heard < Silence
         && (California.Day(heard) == Hearing.Day || California.Day(heard - Night) == Hearing.Day);
 }
 

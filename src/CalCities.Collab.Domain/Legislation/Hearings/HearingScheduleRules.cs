@@ -84,15 +84,15 @@ internal static class HearingScheduleRules
     /// <summary>The followers of its bills are told of another time or room, but not of the first one.</summary>
     private static HearingEvent.Rearranged? ChangeOfTimeOrRoom(HearingView before, HearingView after)
     {
-        ImmutableArray<BillId> bills = [.. before.Bills.Where(bill => bill.Standing == HearingStatus.Set).Select(bill => bill.Bill)];
+        ImmutableArray<BillId> bills = [.. before.Bills.Where(bill => bill.Status == HearingStatus.Set).Select(bill => bill.Bill)];
         if (after.IsCancelled || bills.IsEmpty)
             return null;
         var (was, now) = (TimesAndRooms(before), TimesAndRooms(after));
         if (was.Count == 0 || now.Count == 0 || was.SequenceEqual(now))
             return null;
-        return new(after.When, bills);
+        return new(after.CorrectedSittings, bills);
     }
 
     private static List<(string Time, string Room)> TimesAndRooms(HearingView view) =>
-        [.. view.When.Select(sitting => (sitting.Time, sitting.Room)).Where(known => known != ("", ""))];
+        [.. view.CorrectedSittings.Select(sitting => (sitting.Time, sitting.Room)).Where(known => known != ("", ""))];
 }

@@ -4,14 +4,16 @@ namespace CalCities.Collab.Hearings;
 
 /// <summary>A hearing, as both its rules and its pages need it.</summary>
 /// <param name="Committee">The committee's name; empty where only its code is known.</param>
+/// <param name="Sittings">The times and rooms in the Legislature's schedule. Most hearings have one.</param>
 /// <param name="StaffArrangement">Staff's corrections to the Legislature's schedule, if any.</param>
 /// <param name="Bills">The hearing's bills in file order, which is the order of the Legislature's agenda.</param>
-/// <param name="LastEntry">The number of the latest report from the room, or 0 before the first report.</param>
+/// <param name="LastReportNumber">The number of the latest report from the room, or 0 before the first report.</param>
 public sealed record HearingView(
-    string Committee, ImmutableArray<Sitting> Sittings, Arrangement? StaffArrangement, ImmutableArray<BillHeard> Bills, int LastEntry)
-    : IView<HearingView, HearingEvent>
+    string Committee, ImmutableArray<Sitting> Sittings, Arrangement? StaffArrangement, ImmutableArray<BillHeard> Bills,
+    int LastReportNumber) : IView<HearingView, HearingEvent>
 {
-    public static HearingView Nothing { get; } = new(Committee: "", Sittings: [], StaffArrangement: null, Bills: [], LastEntry: 0);
+    public static HearingView Nothing { get; } =
+        new(Committee: "", Sittings: [], StaffArrangement: null, Bills: [], LastReportNumber: 0);
 
     /// <summary>Null until a reminder of the letter deadline is set or sent.</summary>
     public LetterReminder? Reminder { get; init; }
@@ -25,11 +27,11 @@ public sealed record HearingView(
     /// <summary>The bill on which a legislator's vote was entered last. The next report clears it.</summary>
     public BillId? BillInRollCall { get; init; }
 
-    /// <summary>How many times reporters have entered roll call votes. HearingDecider.MaxMarks limits this count.</summary>
-    public int MarkCount { get; init; }
+    /// <summary>How many legislators' votes reporters have entered, corrections included. The decider limits this count.</summary>
+    public int EnteredVoteCount { get; init; }
 
-    /// <summary>The sittings' times and rooms. What staff entered replaces the Legislature's words for the first sitting.</summary>
-    public ImmutableArray<Sitting> When
+    /// <summary>The sittings, with the time, room and note that staff entered in place of the first one's.</summary>
+    public ImmutableArray<Sitting> CorrectedSittings
     {
         get
         {
@@ -57,58 +59,58 @@ public sealed record HearingView(
         get
         {
             var beingCalled = BillInRollCall is { } called ? Find(called) : null;
-            var lastToComeUp = Bills.MaxBy(bill => bill.OpeningEntry);
-            var lastReportedOn = Bills.MaxBy(bill => bill.LastReport?.Entry);
-            BillHeard?[] candidates = [beingCalled, lastToComeUp, lastReportedOn];
+            var lastReportedOn = Bills.MaxBy(bill => bill.LastReport?.Number);
+            BillHeard?[] candidates = [beingCalled, LastToComeUp, lastReportedOn];
             return candidates.FirstOrDefault(IsUnderWay);
         }
     }
 
+    private BillHeard? LastToComeUp => Bills.Where(bill => bill.OpeningReportNumber is not null).MaxBy(bill => bill.OpeningReportNumber);
+
     /// <summary>The bills that have not come up, in file order from the last one that did. Bills that were passed over are last.</summary>
     public IEnumerable<BillHeard> Waiting()
     {
-        var lastToComeUp = Bills.Where(bill => bill.OpeningEntry is not null).MaxBy(bill => bill.OpeningEntry);
-        var placeInFile = lastToComeUp is null ? 0 : Bills.IndexOf(lastToComeUp);
+        var placeInFile = LastToComeUp is { } last ? Bills.IndexOf(last) : 0;
         var ahead = Bills.Skip(placeInFile);
         var passedOver = Bills.Take(placeInFile);
         return ahead.Concat(passedOver).Where(IsStillToBeHeard);
     }
 
-    private static bool IsUnderWay(BillHeard? bill) => bill is { LastReport: not null, IsDone: false, IsOfficial: false };
+    private static bool IsUnderWay(BillHeard? bill) => bill is { LastReport: not null, HasReportedResult: false, HasOfficialResult: false };
 
-    private static bool IsStillToBeHeard(BillHeard bill) => bill is { Standing: HearingStatus.Set, LastReport: null, IsOfficial: false };
+    private static bool IsStillToBeHeard(BillHeard bill) => bill is { IsScheduled: true, LastReport: null, HasOfficialResult: false };
 
-    /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles earlier reports.</summary>
-    public IEnumerable<(BillHeard Bill, HearingEntry Entry)> Unconfirmed() =>
+    /// <summary>The reports by league members that staff have yet to confirm, oldest first.</summary>
+    public IEnumerable<(BillHeard Bill, HearingReport Report)> Unconfirmed() =>
         from bill in Bills
-        where !bill.NeedsNoConfirming
-        from entry in bill.Entries
-        where entry is { IsConfirmed: false, StruckBy: null }
-        orderby entry.Entry
-        select (bill, entry);
+        where !bill.HasSettledResult
+        from report in bill.Reports
+        where report is { IsConfirmed: false, TakenBackBy: null }
+        orderby report.Number
+        select (bill, report);
 
     public BillHeard? Find(BillId bill) => Bills.FirstOrDefault(heard => heard.Bill == bill);
 
-    /// <summary>What staff last entered for a bill, in words; empty if they entered nothing.</summary>
-    public string StaffEntryOn(BillId bill)
+    /// <summary>The status that staff last gave a bill, such as "AB 831: postponed, item 4". Empty if they gave none.</summary>
+    public string DescribeStaffStatus(BillId bill)
     {
         if (Find(bill) is not { StaffStatus: { } status } heard)
             return "";
 
-        var entry = new SeenBill(bill, heard.Item, status, heard.MovedTo);
-        return entry.InWords();
+        var listing = new BillListing(bill, heard.Item, status, heard.MovedTo);
+        return listing.InWords();
     }
 
-    /// <summary>The bill that the report with this number is about.</summary>
-    public BillHeard BillOf(int entry) => Bills.First(bill => bill.Entries.Any(report => report.Entry == entry));
+    /// <summary>The bill that a report is about.</summary>
+    public BillHeard BillWithReport(int reportNumber) => Bills.First(bill => bill.Reports.Any(report => report.Number == reportNumber));
 
     /// <summary>The bills whose outcome an event of this hearing may have changed.</summary>
-    public IEnumerable<BillId> BillsOf(HearingEvent happened) => happened switch
+    public IEnumerable<BillId> BillsAffectedBy(HearingEvent happened) => happened switch
     {
         HearingEvent.Reported e => [e.Bill],
         HearingEvent.ResultsReported e => e.Results.Select(result => result.Bill),
-        HearingEvent.Confirmed e => [BillOf(e.Entry).Bill],
-        HearingEvent.Struck e => [BillOf(e.Entry).Bill],
+        HearingEvent.Confirmed e => [BillWithReport(reportNumber: e.Entry).Bill],
+        HearingEvent.Struck e => [BillWithReport(reportNumber: e.Entry).Bill],
         HearingEvent.RollCalled e => [e.Bill],
         HearingEvent.RecordTaken e => [e.Bill],
         _ => [],
@@ -126,26 +128,3 @@ public sealed record HearingView(
 }
 
 public sealed record HearingReporter(MemberId Member, Byline By);
-
-/// <summary>The Legislature's actions are public, so everyone with an active account sees the whole hearing and its reports.</summary>
-public sealed class HearingVisibility : IVisibility<HearingView, HearingEvent>
-{
-    public static HearingView? For(Viewer viewer, HearingView view) => view == HearingView.Nothing ? null : view;
-
-    /// <summary>Returns null for anyone who isn't signed in as a person.</summary>
-    public static HearingAudience? AudienceOf(Actor? who)
-    {
-        if (who is not Actor.Person person)
-            return null;
-        return HearingRights.MayManage(person.Profile) ? HearingAudience.Staff : HearingAudience.Members;
-    }
-
-    public static Recorded<HearingEvent>? For(Viewer viewer, HearingView view, Recorded<HearingEvent> recorded) => recorded;
-}
-
-/// <summary>Members and staff see the same hearing. Staff also see how many reports they have yet to confirm.</summary>
-public enum HearingAudience
-{
-    Members,
-    Staff,
-}

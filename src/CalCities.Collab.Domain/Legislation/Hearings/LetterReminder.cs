@@ -22,7 +22,7 @@ public sealed record LetterReminder(DateTimeOffset Due, ImmutableArray<BillId> S
         var isChecked = state.StaffArrangement?.LettersDue is not null || byStaff?.IsOfSessionOn(hearing.Day) is true;
         var due = state.StaffArrangement?.LettersDue ?? rule.DueFor(hearing.Day);
         var reminder = state.Reminder?.Due == due ? state.Reminder : null;
-        var waiting = state.Bills.Where(bill => bill.Standing == HearingStatus.Set).Select(bill => bill.Bill);
+        var waiting = state.Bills.Where(bill => bill.Status == HearingStatus.Set).Select(bill => bill.Bill);
         ImmutableArray<BillId> bills = [.. waiting.Except(reminder?.SentFor ?? [])];
         // Cities were told of a deadline to come, and the true one has passed.
         if (due <= context.Time && state.Reminder is { SentFor.IsEmpty: false } sent && sent.Due > context.Time)

@@ -13,15 +13,15 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     /// <summary>The largest committee, Assembly Budget, has about 30 members.</summary>
     private const int MaxCommitteeSeats = 40;
 
-    /// <summary>The committee's members. Null if the hub has no confirmed list of them.</summary>
-    private readonly HearingMembers? members = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
+    /// <summary>The legislators on the committee. Null if the hub has no confirmed list of them.</summary>
+    private readonly HearingMembers? committee = HearingMembers.Of(hearing, state, LegislatureFact.In(context));
 
     private readonly bool isStaff = HearingRights.MayManage(by.Profile);
 
-    // A hearing belongs to no group of the league, so bylines and rights are those that a person has league-wide, as before the Board.
+    // A hearing belongs to no group of the league. The Board's id gives a person's league-wide byline and rights.
     private readonly Byline byline = Byline.Of(by.Profile, GroupId.Board);
 
-    private bool IsAtEntryLimit => state.LastEntry >= HearingDecider.MaxEntries;
+    private bool IsAtReportLimit => state.LastReportNumber >= HearingDecider.MaxEntries;
 
     public Decision<HearingEvent> Report(HearingCommand.Report c)
     {
@@ -41,30 +41,30 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.NotListed;
         if (ValidateRoll(bill, c.Round) is { } rollRefusal)
             return rollRefusal;
-        var legislator = members!.All.FirstOrDefault(member => member.Key == c.Member);
+        var legislator = committee!.All.FirstOrDefault(seated => seated.Key == c.Member);
         if (legislator is null || !Enum.IsDefined(c.Ballot))
             return HearingRefusals.NotOnCommittee;
 
         var vote = new MemberVote(legislator.Legislator, legislator.Name, c.Ballot);
         var mark = new RollMark(c.Round, vote, isStaff);
         var earlierMark = bill.Marks.FirstOrDefault(earlier => mark.Replaces(earlier));
-        var earlierBallot = earlierMark?.Vote.Ballot ?? Ballot.NotVoting;
+        var isUnchanged = c.Ballot == (earlierMark?.Vote.Ballot ?? Ballot.NotVoting);
 
-        // An unchanged vote is recorded only when staff repeat what a member entered, because that confirms it.
-        var isConfirmation = isStaff && earlierMark is { IsByStaff: false } && !bill.IsDone;
-        if (c.Ballot == earlierBallot && !isConfirmation)
+        // An unchanged vote is recorded only when staff repeat what another reporter entered, because that confirms it.
+        var isConfirmation = isStaff && earlierMark is { IsByStaff: false } && !bill.HasReportedResult;
+        if (isUnchanged && !isConfirmation)
             return Decision<HearingEvent>.Accept();
 
         // Once a bill has its result, votes can be entered only to add names to a result that was reported as totals.
-        if (bill.IsDone && !bill.LacksNames())
+        if (bill.HasReportedResult && !bill.LacksNames())
             return HearingRefusals.ResultIsIn;
         if (earlierMark is { IsByStaff: true } && !isStaff)
             return HearingRefusals.NotYours;
-        if (state.MarkCount >= HearingDecider.MaxMarks || IsAtEntryLimit)
+        if (state.EnteredVoteCount >= HearingDecider.MaxMarks || IsAtReportLimit)
             return HearingRefusals.TooMuch;
 
         var marked = new HearingEvent.VoteMarked(c.Bill, mark, byline);
-        var isFirstVote = !bill.IsDone && OpenRoll.Of(bill) is null;
+        var isFirstVote = !bill.HasReportedResult && OpenRoll.Of(bill) is null;
         if (!isFirstVote)
             return marked;
 
@@ -81,10 +81,12 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.NotListed;
         if (ValidateRoll(bill, c.Round) is { } rollRefusal)
             return rollRefusal;
+
+        // No page sends any other kind of moment with a roll.
         if (c.Moment is not { Kind: MomentKind.OnCall or MomentKind.Passed or MomentKind.Failed } moment)
             return HearingRefusals.BadWords;
 
-        var votes = members!.Roll(RollMark.VotesOn(bill));
+        var votes = committee!.EveryonesVote(cast: RollMark.VotesOn(bill));
         var ayes = votes.Count(vote => vote.Ballot == Ballot.Aye);
         var noes = votes.Count(vote => vote.Ballot == Ballot.No);
 
@@ -94,9 +96,9 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         if (ayes + noes == 0)
             return HearingRefusals.NoVotesYet;
 
-        // A roll by name is counted against the confirmed list, so unlike totals in ValidateCount it gets no margin for a vacant seat.
-        if (moment.Kind == MomentKind.Failed && ayes >= members.Needed)
-            return HearingRefusals.EnoughAyes(members.Needed);
+        // The sheet shows the reporter how many ayes pass the bill, so "Failed" with that many is taken for a wrong button.
+        if (moment.Kind == MomentKind.Failed && ayes >= committee.AyesToPass)
+            return HearingRefusals.EnoughAyes(committee.AyesToPass);
         return AddReport(bill, moment, votes);
     }
 
@@ -108,20 +110,21 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         if (hearing.Day > today)
             return HearingRefusals.NotYet;
 
-        // A hearing may end after midnight, so members can still report on the next day.
-        var lastDayForMembers = hearing.Day.AddDays(1);
-        if (!isStaff && today > lastDayForMembers)
+        // A hearing may end after midnight, so reporters who aren't staff can still report on the next day.
+        var lastDayForOthers = hearing.Day.AddDays(1);
+        if (!isStaff && today > lastDayForOthers)
             return HearingRefusals.Over;
         return null;
     }
 
+    /// <summary>Passes only if the committee's legislators are known.</summary>
     private Refusal? ValidateRoll(BillHeard bill, int round)
     {
         if (state.IsCancelled)
             return HearingRefusals.CalledOff;
-        if (members is null)
+        if (committee is null)
             return HearingRefusals.NotOnCommittee;
-        if (bill.IsOfficial)
+        if (bill.HasOfficialResult)
             return HearingRefusals.IsOfficial;
         return bill.Round != round ? HearingRefusals.RollChanged : null;
     }
@@ -131,37 +134,43 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
         if (submitted is null || !Enum.IsDefined(submitted.Kind))
             return HearingRefusals.BadWords;
         var moment = submitted with { Words = PlainText.Line(submitted.Words) };
-        if (moment.Words.Length > HearingDecider.MaxWordsLength)
-            return HearingRefusals.BadWords;
-        if (ValidateCount(moment) is { } wrongCount)
-            return wrongCount;
-        var isResult = BillHeard.Ends(moment.Kind);
-        if (isResult && HearingResultRules.ValidateResult(state, hearing, by.Profile, context.Time) is { } tooEarly)
-            return tooEarly;
+        if (ValidateMoment(moment) is { } refusal)
+            return refusal;
 
         if (bill.LastReport is { } last)
         {
-            // A result that was reported as totals can be reported again with names. At the limit, it is treated as any other report.
+            // A result that was reported as totals can be reported again with names, unless the hearing has no room for more reports.
             var addsNames = votes is not null && bill.LacksNames() && IsSameCount(last.Moment, moment);
-            if (addsNames && !IsAtEntryLimit)
+            if (addsNames && !IsAtReportLimit)
             {
                 var hasNewWords = moment.Words != "";
-                return CreateCountedReport(bill, hasNewWords ? moment : last.Moment, votes);
+                return CreateFullReport(bill, hasNewWords ? moment : last.Moment, votes);
             }
 
             // A repeated report changes nothing, except that a repeat by staff confirms the first report.
             if (IsRepeat(bill, last.Moment, moment))
-                return isStaff ? HearingResultRules.Confirm(state, last.Entry, byline) : Decision<HearingEvent>.Accept();
+                return isStaff ? HearingResultRules.Confirm(state, last.Number, byline) : Decision<HearingEvent>.Accept();
         }
 
         var isReconsideration = moment.Kind == MomentKind.ReconsiderationGranted;
         if (isReconsideration && bill.LastReport?.Moment.Kind != MomentKind.Failed)
             return HearingRefusals.NothingToReconsider;
-        if (!isReconsideration && bill.IsDone)
+        if (!isReconsideration && bill.HasReportedResult)
             return HearingRefusals.ResultIsIn;
-        if (IsAtEntryLimit)
+        if (IsAtReportLimit)
             return HearingRefusals.TooMuch;
-        return CreateCountedReport(bill, moment, votes);
+        return CreateFullReport(bill, moment, votes);
+    }
+
+    private Refusal? ValidateMoment(Moment moment)
+    {
+        if (moment.Words.Length > HearingDecider.MaxWordsLength)
+            return HearingRefusals.BadWords;
+        if (ValidateCount(moment) is { } wrongCount)
+            return wrongCount;
+        if (BillHeard.IsResult(moment.Kind))
+            return HearingResultRules.ValidateResult(state, hearing, by.Profile, context.Time);
+        return null;
     }
 
     /// <summary>A second report that a bill is up isn't a repeat if another bill was up in between.</summary>
@@ -190,16 +199,16 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
             return HearingRefusals.TooManyVotes(seats);
         if (moment.Kind == MomentKind.Passed && ayes <= noes)
             return HearingRefusals.TooFewAyes;
-        if (members is null)
+        if (committee is null)
             return null;
 
-        // Needed is a majority of the committee's seats.
-        if (moment.Kind == MomentKind.Passed && ayes < members.Needed)
-            return HearingRefusals.NoMajority(members.Needed, seats);
+        if (moment.Kind == MomentKind.Passed && ayes < committee.AyesToPass)
+            return HearingRefusals.NoMajority(committee.AyesToPass, seats);
 
-        // A vacant seat that the list lacks can raise the majority by one, so a bill may fail with exactly the ayes needed.
-        if (moment.Kind == MomentKind.Failed && ayes > members.Needed)
-            return HearingRefusals.EnoughAyes(members.Needed);
+        // The list may lack a vacant seat, which counts too. With 7 legislators listed, 4 ayes pass, but with an eighth seat
+        // it takes 5. So totals that fail with exactly the listed majority are accepted.
+        if (moment.Kind == MomentKind.Failed && ayes > committee.AyesToPass)
+            return HearingRefusals.EnoughAyes(committee.AyesToPass);
         return null;
     }
 
@@ -209,15 +218,16 @@ internal sealed class RoomReports(HearingView state, HearingId hearing, Actor.Pe
     {
         if (hearing.IsFloor)
             return District.SeatsIn(Enum.Parse<Chamber>(hearing.House));
-        return members?.Seats ?? MaxCommitteeSeats;
+        return committee?.Seats ?? MaxCommitteeSeats;
     }
 
-    private HearingEvent.Reported CreateCountedReport(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes)
+    /// <summary>A report with totals also records the committee's size, and the votes by name if they are known.</summary>
+    private HearingEvent.Reported CreateFullReport(BillHeard bill, Moment moment, ImmutableArray<MemberVote>? votes)
     {
-        var seats = moment.Ayes is null ? null : members?.Seats;
+        var seats = moment.Ayes is null ? null : committee?.Seats;
         return CreateReport(bill, moment) with { Seats = seats, Votes = votes };
     }
 
     private HearingEvent.Reported CreateReport(BillHeard bill, Moment moment) =>
-        new(Entry: state.LastEntry + 1, bill.Bill, moment, IsConfirmed: isStaff, byline);
+        new(Entry: state.LastReportNumber + 1, bill.Bill, moment, IsConfirmed: isStaff, byline);
 }

@@ -40,7 +40,8 @@ public static class SuspenseResults
     };
 
     /// <summary>The report that a mark would replace. A bill can go on the suspense file and come off it on the same day.</summary>
-    public static HearingEntry? ResultOf(BillHeard bill) => bill is { IsDone: true, LastReport.Moment.Kind: not MomentKind.OnSuspense }
+    public static HearingReport? ResultOf(BillHeard bill) =>
+        bill is { HasReportedResult: true, LastReport.Moment.Kind: not MomentKind.OnSuspense }
         ? bill.LastReport
         : null;
 
@@ -61,8 +62,8 @@ public static class SuspenseResults
         if (marks.Any(mark => state.Find(mark.Bill) is null))
             return HearingRefusals.NotListed;
         // Most suspense hearings begin "upon adjournment". Without an hour, staff's results say that it has begun.
-        if (now < California.At(hearing.Day, state.When.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue)
-            && !state.Bills.Any(bill => bill.Entries.Any(entry => entry is { IsConfirmed: true, StruckBy: null })))
+        if (now < California.At(hearing.Day, state.CorrectedSittings.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue)
+            && !state.Bills.Any(bill => bill.Reports.Any(entry => entry is { IsConfirmed: true, TakenBackBy: null })))
             return HearingRefusals.NotUnderWay;
         if (state.IsCancelled && marks.Any(mark => mark.Result is not null))
             return HearingRefusals.CalledOff;
@@ -74,17 +75,17 @@ public static class SuspenseResults
                        select (Mark: mark, Before: before)).ToList();
         if (changes.Count == 0)
             return Decision<HearingEvent>.Accept();
-        if (changes.Exists(change => change.Mark.Seen != (change.Before?.Entry ?? 0)))
+        if (changes.Exists(change => change.Mark.Seen != (change.Before?.Number ?? 0)))
             return HearingRefusals.ResultChanged;
 
         ImmutableArray<ReportedResult> results =
         [
             .. changes.Select(change => change.Mark).Where(mark => mark.Result is not null)
-                .Select((mark, place) => new ReportedResult(state.LastEntry + 1 + place, mark.Bill, mark.Result!.Value.ToMoment())),
+                .Select((mark, place) => new ReportedResult(state.LastReportNumber + 1 + place, mark.Bill, mark.Result!.Value.ToMoment())),
         ];
-        if (state.LastEntry + results.Length > HearingDecider.MaxEntries)
+        if (state.LastReportNumber + results.Length > HearingDecider.MaxEntries)
             return HearingRefusals.TooMuch;
-        var struck = from change in changes where change.Before is not null select new HearingEvent.Struck(change.Before!.Entry, staff);
+        var struck = from change in changes where change.Before is not null select new HearingEvent.Struck(change.Before!.Number, staff);
         var withdrawn = from change in changes where change is { Mark.Result: null, Before.IsConfirmed: true } select change.Mark.Bill;
         return Decision<HearingEvent>.Accept([.. struck, new HearingEvent.ResultsReported(results, [.. withdrawn], staff)]);
     }

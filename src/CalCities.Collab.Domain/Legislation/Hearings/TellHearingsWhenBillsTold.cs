@@ -51,5 +51,5 @@ public sealed class TellHearingsWhenBillsTold : IPolicy<BillEvent, HearingComman
     };
 
     private static ImmutableArray<PolicyCommand<HearingCommand>> To(string committee, DateOnly day, HearingCommand command) =>
-        HearingId.Of(committee, day) is { IsReal: true } hearing ? [new(hearing.Stream, command)] : [];
+        HearingId.Of(committee, day) is { IsWellFormed: true } hearing ? [new(hearing.Stream, command)] : [];
 }

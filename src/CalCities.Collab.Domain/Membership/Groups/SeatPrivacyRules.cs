@@ -95,7 +95,9 @@ internal static class SeatPrivacyRules
             return GroupRefusals.OnlyCaucusesHide;
         if (thread.Value is null || !thread.Stream.IsWellFormed())
             return GroupRefusals.NoSuchDiscussion;
-        return group.Privacy.MustAsk(member, thread) ? new GroupEvent.NamingAgreed(member, thread) : Decision<GroupEvent>.Accept();
+        return group.Privacy.MustConfirmRevealing(member, thread)
+            ? new GroupEvent.NamingAgreed(member, thread)
+            : Decision<GroupEvent>.Accept();
     }
 
     /// <summary>Whoever joins a private roster stays hidden when it is opened.</summary>

@@ -50,6 +50,9 @@ public interface ICommand
     /// <summary>Whether its readers see who sent it, so that deciding needs the fact of <see cref="Fact.SendersGroup"/>.</summary>
     bool ShowsSendersName => false;
 
+    /// <summary>True if the fact of the stream that the command goes to names further streams whose facts it needs.</summary>
+    sealed bool NeedsTargetFact => NeedsParents || ShowsSendersName;
+
     /// <summary>What it needs beside <see cref="NeedsFor"/>, once its aggregate's own fact is known.</summary>
     ImmutableArray<StreamId> NeedsNamedByTarget(Fact? own)
     {
@@ -63,7 +66,7 @@ public interface ICommand
     Pace Pace => Pace.Ordinary;
 
     /// <summary>What the command, sent to this stream that tells this fact, would say something in between meetings; null when it says nothing to others, or in a noticed meeting.</summary>
-    ConversationTopic? Joins(StreamId to, Fact? told) => null;
+    ConversationTopic? ConversationTopicIn(StreamId to, Fact? told) => null;
 }
 
 /// <summary>

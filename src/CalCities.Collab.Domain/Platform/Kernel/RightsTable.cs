@@ -27,5 +27,5 @@ public sealed class RightsTable
     public ImmutableArray<Right> Of(string act) => byAct.GetValueOrDefault(act, []);
 
     /// <summary>Whether a program may do it for an owner who may.</summary>
-    public bool IsForTokens(string act) => Of(act).Any(row => row.May.HasFlag(ActorKinds.ApiToken));
+    public bool TokensMaySend(string act) => Of(act).Any(row => row.May.HasFlag(ActorKinds.ApiToken));
 }

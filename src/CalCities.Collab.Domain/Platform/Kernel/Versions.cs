@@ -15,6 +15,10 @@ public sealed record Versions(ImmutableArray<VersionRun> Runs)
 
     public static Versions UpTo(long version) => None.With([new(0, version)]);
 
+    public bool IsEmpty() => Runs.IsEmpty;
+
+    public Versions Union(Versions other) => With(other.Runs);
+
     public bool Contains(long version) => Runs.Any(run => run.After < version && version <= run.UpTo);
 
     public Versions Without(long version) => None.With(Runs.SelectMany(run =>

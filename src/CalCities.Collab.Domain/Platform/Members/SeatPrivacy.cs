@@ -32,7 +32,7 @@ public sealed record SeatPrivacy(bool IsRosterPrivate, ImmutableSortedSet<string
     public bool Hides(MemberId member) => Covers(member) && EverSeated.Contains(member.Value) && !NamedOfficers.Contains(member.Value);
 
     /// <summary>Whether someone must be asked before she takes part in a discussion that everyone with an account can read.</summary>
-    public bool MustAsk(MemberId member, ThreadId thread) => Hides(member) && !NamedInThreads.Contains(KeyOf(member, thread));
+    public bool MustConfirmRevealing(MemberId member, ThreadId thread) => Hides(member) && !NamedInThreads.Contains(KeyOf(member, thread));
 
     /// <summary>Without anyone's choices but this member's.</summary>
     public SeatPrivacy SeenBy(MemberId member) => this with

@@ -7,7 +7,8 @@ namespace CalCities.Collab.Conversations;
 /// Counts a council member into a conversation before what they say is delivered, so that a majority of their council can't discuss
 /// a subject outside a public meeting (Gov. Code 54952.2). People without a council, or with one of unknown size, are let through.
 /// A "conversation" is the members of one local body who have spoken on one subject, in any discussion.
-/// An "act" is the member's command, such as a post, that is being checked.
+/// An "act" is the member's command, such as a post. First <see cref="Enter"/> reserves her a place in the conversation, then the act
+/// is delivered, and then <see cref="Settle"/> confirms the place or releases it.
 /// </summary>
 internal sealed class SerialMeetingGuard : IConversationGuard
 {
@@ -17,60 +18,41 @@ internal sealed class SerialMeetingGuard : IConversationGuard
         IGuardDispatcher dispatcher, Actor.Person person, ConversationTopic topic, CommandId act)
     {
         if (person.Profile.Body is not { } body)
-            return ConversationEntry.Free;
+            return ConversationEntry.NotGuarded;
 
-        // Ask reads a stream's fact, which is what that aggregate lets others know about itself.
-        var knownCity = await dispatcher.Ask(new StreamId("city", body.City.Value));
-        if (knownCity.Fact is not CityFact city || !city.Bodies.TryGetValue(body.Name, out var seatCount))
-            return ConversationEntry.Free;
+        var city = await Read<CityFact>(dispatcher, new StreamId("city", body.City.Value));
+        if (city is null || !city.Bodies.TryGetValue(body.Name, out var seatCount))
+            return ConversationEntry.NotGuarded;
 
-        // The strictest mode applies where no group has chosen one.
-        var knownGroup = topic.Group is { } groupId ? await dispatcher.Ask(groupId.Stream) : null;
-        var mode = knownGroup?.Fact is GroupFact group ? group.Guard : GuardMode.Hold;
-
+        var mode = await ReadMode(dispatcher, topic);
         var conversation = ConversationId.Of(body, topic.Subject);
         var enter = new ConversationCommand.Enter(person.Member, body, seatCount, topic.Subject, mode, act);
-        var outcome = await Send(dispatcher, conversation, person, enter);
-        if (outcome is Outcome.Refused)
-        {
-            // The refusal may have counted people who have left the council, so Enter is sent once more without them.
-            var knownAtRefusal = await dispatcher.Ask(conversation.Stream);
-            var formerMembers = await FindFormerMembers(dispatcher, (ConversationFact?)knownAtRefusal.Fact, person);
-            if (!formerMembers.IsEmpty)
-                outcome = await Send(dispatcher, conversation, person, enter with { FormerMembers = formerMembers });
-        }
+        var outcome = await SendEnter(dispatcher, conversation, person, enter);
 
+        // If the hub has only assumed the council's size, the refusal says so.
         var isSizeAssumed = body.Name == LocalBody.Council && city.IsCouncilAssumed;
         if (outcome is Outcome.Refused refused && isSizeAssumed)
             outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, seatCount));
         if (outcome is not Outcome.Recorded)
             return ConversationEntry.Blocked(outcome);
 
-        // A member's place in the conversation is provisional until her first act is recorded. Settle then confirms the place
-        // (the command Stay) or withdraws it (Leave).
-        var knownAfterEntering = await dispatcher.Ask(conversation.Stream);
-        var participants = (ConversationFact?)knownAfterEntering.Fact;
-        var ownPlace = participants?.Parts.GetValueOrDefault(person.Member.Value);
-        var isProvisional = ownPlace is { Stays: false };
-        StreamId? toSettle = isProvisional ? conversation.Stream : null;
-        if (MayAnswerColleagues(mode, participants, person))
-            return ConversationEntry.Allowed(toSettle);
+        // A member who has spoken here before has a confirmed place, so there is nothing to settle.
+        var conversationFact = await Read<ConversationFact>(dispatcher, conversation.Stream);
+        var isOnlyReserved = conversationFact is not null && conversationFact.IsOnlyReservedFor(person.Member);
+        StreamId? reservedConversation = isOnlyReserved ? conversation.Stream : null;
 
-        // The decider is told which colleagues take part, so that it can refuse a direct answer to one of them.
-        var formerColleagues = await FindFormerMembers(dispatcher, participants, person);
-        ImmutableArray<MemberId> colleagues = [.. OtherParticipants(participants, person).Except(formerColleagues)];
+        var colleagues = await FindColleaguesNotToAnswer(dispatcher, conversationFact, person, mode);
         if (colleagues.IsEmpty)
-            return ConversationEntry.Allowed(toSettle);
+            return ConversationEntry.Allowed(reservedConversation);
 
-        // This fact is made here, and not read from a stream, so it has no version.
+        // The act's decider gets this list as a fact, filed under the conversation's stream, and refuses a reply to anyone on it.
         var fact = new CouncilColleagues(colleagues, Warns: mode == GuardMode.Warn);
-        var knownColleagues = new KnownFact(conversation.Stream, Version: 0, fact);
-        return ConversationEntry.Allowed(toSettle, knownColleagues);
+        return ConversationEntry.Allowed(reservedConversation, new KnownFact(conversation.Stream, Version: 0, fact));
     }
 
     public async Task Settle(IGuardDispatcher dispatcher, Actor.Person person, StreamId conversation, CommandId act, Outcome outcome)
     {
-        // An act whose outcome is unknown goes on counting, because it may have been recorded.
+        // Stay confirms her place, and Leave releases it. An act whose outcome is unknown keeps the place, since it may be recorded.
         var id = new ConversationId(conversation.Key);
         if (outcome is Outcome.Recorded)
             await Send(dispatcher, id, person, new ConversationCommand.Stay(person.Member, act));
@@ -78,27 +60,65 @@ internal sealed class SerialMeetingGuard : IConversationGuard
             await Send(dispatcher, id, person, new ConversationCommand.Leave(person.Member, act));
     }
 
-    private static bool MayAnswerColleagues(GuardMode mode, ConversationFact? participants, Actor.Person person)
+    /// <summary>Reads a stream's fact, which is what that aggregate lets others know about itself.</summary>
+    private static async Task<TFact?> Read<TFact>(IGuardDispatcher dispatcher, StreamId stream) where TFact : Fact
     {
-        var hasReadWarning = participants is not null && participants.Warned.Contains(person.Member.Value);
-        return mode == GuardMode.Off || (mode == GuardMode.Warn && hasReadWarning);
+        var known = await dispatcher.ReadFact(stream);
+        return known.Fact as TFact;
     }
 
-    private static IEnumerable<MemberId> OtherParticipants(ConversationFact? participants, Actor.Person person)
+    /// <summary>A group chooses whether the guard refuses an act (Hold), only warns, or is off. Without a group, it refuses.</summary>
+    private static async Task<GuardMode> ReadMode(IGuardDispatcher dispatcher, ConversationTopic topic)
     {
-        var keys = participants?.Parts.Keys ?? [];
-        return keys.Select(key => new MemberId(key)).Where(member => member != person.Member);
+        if (topic.Group is not { } groupId)
+            return GuardMode.Hold;
+
+        var group = await Read<GroupFact>(dispatcher, groupId.Stream);
+        return group?.Guard ?? GuardMode.Hold;
     }
 
-    /// <summary>Finds participants who have left this person's council. A suspended account has no fact, so it still counts.</summary>
+    /// <summary>A refusal may have counted people who have left the council, so the command is then sent once more without them.</summary>
+    private static async Task<Outcome> SendEnter(
+        IGuardDispatcher dispatcher, ConversationId conversation, Actor.Person person, ConversationCommand.Enter enter)
+    {
+        var outcome = await Send(dispatcher, conversation, person, enter);
+        if (outcome is not Outcome.Refused)
+            return outcome;
+
+        var conversationFact = await Read<ConversationFact>(dispatcher, conversation.Stream);
+        var formerMembers = await FindFormerMembers(dispatcher, conversationFact, person);
+        if (formerMembers.IsEmpty)
+            return outcome;
+        return await Send(dispatcher, conversation, person, enter with { FormerMembers = formerMembers });
+    }
+
+    /// <summary>The others on her council who take part. Empty if the guard is off, or she has already had its warning.</summary>
+    private static async Task<ImmutableArray<MemberId>> FindColleaguesNotToAnswer(
+        IGuardDispatcher dispatcher, ConversationFact? conversationFact, Actor.Person person, GuardMode mode)
+    {
+        var hasReadWarning = conversationFact is not null && conversationFact.Warned.Contains(person.Member.Value);
+        if (mode == GuardMode.Off || (mode == GuardMode.Warn && hasReadWarning))
+            return [];
+
+        var formerMembers = await FindFormerMembers(dispatcher, conversationFact, person);
+        return [.. OtherParticipants(conversationFact, person).Except(formerMembers)];
+    }
+
+    private static IEnumerable<MemberId> OtherParticipants(ConversationFact? conversationFact, Actor.Person person)
+    {
+        var participants = conversationFact?.Participants() ?? [];
+        return participants.Where(member => member != person.Member);
+    }
+
+    /// <summary>Finds participants who have left this person's council. A suspended account has no MemberFact, and stays.</summary>
     private static async Task<ImmutableArray<MemberId>> FindFormerMembers(
-        IGuardDispatcher dispatcher, ConversationFact? participants, Actor.Person person)
+        IGuardDispatcher dispatcher, ConversationFact? conversationFact, Actor.Person person)
     {
         List<MemberId> former = [];
-        foreach (var member in OtherParticipants(participants, person))
+        foreach (var member in OtherParticipants(conversationFact, person))
         {
-            var known = await dispatcher.Ask(member.Stream);
-            if (known.Fact is MemberFact account && account.Profile.Body != person.Profile.Body)
+            var account = await Read<MemberFact>(dispatcher, member.Stream);
+            if (account is not null && account.Profile.Body != person.Profile.Body)
                 former.Add(member);
         }
 

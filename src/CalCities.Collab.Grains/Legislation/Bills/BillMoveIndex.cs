@@ -32,7 +32,7 @@ internal sealed class BillMoveIndex(IEventStore store, Kinds kinds) : IIndex
             BillEvent when recorded.Actor.Member is not null => [recorded.Stream.Key],
             HearingEvent.Listed e => e.Bills.Select(listed => listed.Bill.Value),
             HearingEvent e =>
-                (await views.After<HearingView, HearingEvent>(recorded.With(e), cancel)).BillsOf(e).Select(bill => bill.Value),
+                (await views.After<HearingView, HearingEvent>(recorded.With(e), cancel)).BillsAffectedBy(e).Select(bill => bill.Value),
             _ => [],
         };
         foreach (var bill in bills)

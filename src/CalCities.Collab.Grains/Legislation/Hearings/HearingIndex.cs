@@ -38,7 +38,7 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
             if (recorded.Event is not HearingEvent happened)
                 continue;
             var view = await views.After<HearingView, HearingEvent>(recorded.With(happened), cancel);
-            foreach (var bill in view.BillsOf(happened))
+            foreach (var bill in view.BillsAffectedBy(happened))
                 SaveOutcome(recorded.Stream.Key, view.Find(bill)!, batch);
         }
     }
@@ -46,8 +46,10 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
     /// <summary>The Legislature's record may name a bill that no list had.</summary>
     private static void SaveOutcome(string hearing, BillHeard heard, IndexBatch batch)
     {
-        var outcome = heard.Settled() is { } one ? JsonSerializer.Serialize(one with { Roll = null, Votes = [] }, Kinds.Json) : null;
-        var (standing, finished) = ((int)heard.Standing, heard.IsFinished() ? 1 : 0);
+        var outcome = heard.ConfirmedOutcome() is { } one
+            ? JsonSerializer.Serialize(one with { Roll = null, Votes = [] }, Kinds.Json)
+            : null;
+        var (standing, finished) = ((int)heard.Status, heard.IsFinished() ? 1 : 0);
         batch.Run(
             """
             insert into hearing_bills (hearing, bill, number, standing, listed, outcome, finished)

@@ -32,7 +32,7 @@ internal sealed class HearingNotesGrain([PersistentState("notes", GrainLog.Stora
 
     public async Task<bool> Save(HearingNote note)
     {
-        if (note.Text is not { Length: <= IHearingNotesGrain.MaxTextLength } || !note.Hearing.IsReal)
+        if (note.Text is not { Length: <= IHearingNotesGrain.MaxTextLength } || !note.Hearing.IsWellFormed)
             return false;
         var kept = notes.State.Notes.RemoveAll(other => (other.Hearing, other.Bill, other.Entry) == (note.Hearing, note.Bill, note.Entry));
         if (!string.IsNullOrWhiteSpace(note.Text))

@@ -13,7 +13,7 @@ internal sealed class HearingTables
     private readonly Dictionary<string, string> names = new(StringComparer.Ordinal);
     private readonly HashSet<string> inactiveSections = new(StringComparer.Ordinal);
     private readonly Dictionary<HearingId, List<Sitting>> sittings = [];
-    private readonly Dictionary<HearingId, List<SeenBill>> listed = [];
+    private readonly Dictionary<HearingId, List<BillListing>> listed = [];
     private readonly HashSet<(BillId Bill, DateOnly Day)> onEitherFile = [];
     private readonly HashSet<BillId> withSkippedRows = [];
 
@@ -32,7 +32,7 @@ internal sealed class HearingTables
     public List<RefusedRow> Refused { get; } = [];
 
     /// <summary>Sittings and bills are sorted, because the order of a table's rows means nothing and changes.</summary>
-    public (string Committee, ImmutableArray<Sitting>? Sittings, ImmutableArray<SeenBill> Bills) Of(HearingId hearing)
+    public (string Committee, ImmutableArray<Sitting>? Sittings, ImmutableArray<BillListing> Bills) Of(HearingId hearing)
     {
         var bills = (listed.GetValueOrDefault(hearing) ?? [])
             .OrderBy(bill => bill.Item ?? int.MaxValue).ThenBy(bill => bill.Bill.Value, StringComparer.Ordinal);
@@ -55,7 +55,7 @@ internal sealed class HearingTables
     }
 
     /// <summary>Where a removed bill went: the committee's first day on which it is new, or else its next day that lists it.</summary>
-    public SeenBill Elsewhere(HearingId left, BillId bill, IReadOnlyDictionary<string, KnownHearing> known)
+    public BillListing Elsewhere(HearingId left, BillId bill, IReadOnlyDictionary<string, KnownHearing> known)
     {
         // A bill stays on the floor file day after day, so another day there is not a move.
         if (left.IsFloor)
@@ -95,7 +95,7 @@ internal sealed class HearingTables
     private string? ReadAgenda(ExtractRow row)
     {
         var hearing = HearingId.Of(row.Text("committee_code"), row.Day("agenda_date"));
-        if (!hearing.IsReal)
+        if (!hearing.IsWellFormed)
         {
             source.Unknown.Add(ExtractTable.Agenda, "committee_code", hearing.Committee, "The meeting was not listed.");
             return null;
@@ -126,7 +126,7 @@ internal sealed class HearingTables
         var (hearing, bill) = (HearingId.Of(row.Text("location_code"), row.Day("hearing_date")), new BillId(row.Text("bill_id")));
         if (Check(bill, hearing.Day) is { } reason)
             return reason;
-        if (!hearing.IsReal || hearing.IsFloor)
+        if (!hearing.IsWellFormed || hearing.IsFloor)
         {
             source.Unknown.Add(ExtractTable.Hearing, "location_code", hearing.Committee, EnumeratedColumn.RowSkipped);
             return $"'{hearing.Committee}' is not a committee code";

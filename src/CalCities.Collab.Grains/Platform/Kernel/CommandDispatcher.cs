@@ -82,6 +82,7 @@ internal sealed class CommandDispatcher(
         IdentifySender identify, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
         where TCommand : class, ICommand
     {
+        // A command's needs come from the domain's code, so an exception there counts as a failed rule.
         var isWellFormed = to.IsWellFormed() && RuleFailedException.WrapFailures(() => HasValidNeeds(command, to));
         if (!isWellFormed)
             return new Outcome.Refused(KernelRefusals.UnknownCommand);
@@ -126,13 +127,13 @@ internal sealed class CommandDispatcher(
                 }
                 else if (actor is Actor.Person or Actor.Guest)
                 {
-                    // Only people are told of a full disk. Programs and policies take a refusal as final, so they wait for disk space.
+                    // Only people are told of a full disk. Programs and policies would take a refusal as final, so they retry below.
                     return RefusedUnlessInDoubt(KernelRefusals.DiskFull, mayHaveArrived);
                 }
             }
             catch (Exception failure) when (actor is Actor.Policy && RuleFailedException.In(failure) is { } bug)
             {
-                // A decider threw. The exception goes to the feed runner, which parks the policy's step.
+                // A decider threw. The exception goes to the feed runner, which runs policies and sets this step aside as failed.
                 throw new RuleFailedException(bug.Message, failure);
             }
             catch (Exception failure) when (IsTransient(failure))
@@ -167,8 +168,10 @@ internal sealed class CommandDispatcher(
             return Sender.Refused(KernelRefusals.SignedOut);
         if (credential == CredentialState.ReadToken)
             return Sender.Refused(KernelRefusals.TokenReadsOnly);
-        if (credential == CredentialState.WriteToken && !RightsTable.OfTheDomain.IsForTokens(kinds.NameOf(command)))
+        if (credential == CredentialState.WriteToken && !RightsTable.OfTheDomain.TokensMaySend(kinds.NameOf(command)))
             return Sender.Refused(KernelRefusals.NotByToken);
+
+        // An unknown or suspended account has no fact.
         if (member.Fact is not MemberFact account)
             return Sender.Refused(KernelRefusals.NoStanding);
         return Sender.Accepted(new Actor.Person(caller.Member, account.Profile));

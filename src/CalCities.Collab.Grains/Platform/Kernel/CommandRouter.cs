@@ -2,8 +2,8 @@ namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// Makes one attempt to deliver a command for the <see cref="CommandDispatcher"/>. The router reads the facts that the command
-/// needs, gives each veto a chance to refuse, and hands the command to its grain: through a check, through the open-meeting guard,
-/// or directly.
+/// needs, and asks each veto, which refuses a command for something that its decider can't know. The command then goes to its grain
+/// in one of three ways: through a slow check, through the open-meeting guard, or directly.
 /// </summary>
 internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guard, IEnumerable<ICommandCheck> checks)
     : IGuardDispatcher
@@ -12,23 +12,9 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
     public async Task<Outcome> Deliver<TCommand>(Actor actor, StreamId to, CommandId id, TCommand command)
         where TCommand : class, ICommand
     {
-        // A command's "needs" are the streams whose facts its decider reads. They are read in up to three rounds.
-        // First comes the target's own fact, if the command needs the streams that it names. A thread's fact names its group.
-        var needsTarget = command.NeedsParents || command.ShowsSendersName;
-        var target = needsTarget ? await grains.GetFact(to) : null;
-
-        // Second come the streams that the command and its target name.
-        var needs = command.NeedsFor(to).AddRange(command.NeedsNamedByTarget(target?.Fact));
-        var facts = await ReadFacts(actor, needs);
-
-        // Third come the streams that those facts name, such as the group's meetings that are under way.
-        var furtherNeeds = command.NeedsNamedByFacts(facts);
-        if (!furtherNeeds.IsEmpty)
-        {
-            var furtherFacts = await ReadFacts(actor, furtherNeeds.Except(needs));
-            facts = facts.AddRange(furtherFacts);
-        }
-
+        // A stream's fact is what its aggregate lets others know. A thread's fact, for example, names its group.
+        var target = command.NeedsTargetFact ? await grains.GetFact(to) : null;
+        var facts = await ReadNeededFacts(actor, to, command, target?.Fact);
         var grain = grains.GetGrain<ICommandedGrain<TCommand>>(to);
         var delivery = new Delivery<TCommand>(grain, to, id, command, actor, facts);
 
@@ -44,16 +30,17 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
             return decidersAnswer ?? new Outcome.Refused(refusal);
         }
 
-        // A check does slow work, such as verifying a secret ballot's proofs, and then delivers the command itself.
+        // A slow check, such as verifying a secret ballot's proofs, runs outside the grain and then delivers the command itself.
         var check = checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(candidate => candidate.Takes(command));
         if (check is not null)
             return await check.Deliver(delivery);
 
-        // The guard applies only to members of a public body, such as a city council, and only to commands that join a discussion.
+        // The guard applies only to members of a public body, such as a city council, and only to commands that speak to
+        // others outside a meeting. Other commands have no topic.
         if (actor is Actor.Person { Profile.Body: not null } councilMember)
         {
             target ??= await grains.GetFact(to);
-            if (command.Joins(to, target.Fact) is { } topic)
+            if (command.ConversationTopicIn(to, target.Fact) is { } topic)
                 return await DeliverThroughGuard(delivery, councilMember, topic);
         }
 
@@ -61,10 +48,25 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
     }
 
     // The guard calls the next two methods to read facts and to send commands of its own.
-    Task<KnownFact> IGuardDispatcher.Ask(StreamId stream) => grains.GetFact(stream);
+    Task<KnownFact> IGuardDispatcher.ReadFact(StreamId stream) => grains.GetFact(stream);
 
     Task<Outcome> IGuardDispatcher.Send<TCommand>(StreamId to, CommandId id, TCommand command, Actor.Policy policy) =>
         grains.GetGrain<ICommandedGrain<TCommand>>(to).Execute(id, command, policy, facts: []);
+
+    /// <summary>A command's needs are the streams whose facts its decider reads.</summary>
+    private async Task<ImmutableArray<KnownFact>> ReadNeededFacts(Actor actor, StreamId to, ICommand command, Fact? targetFact)
+    {
+        var needs = command.NeedsFor(to).AddRange(command.NeedsNamedByTarget(targetFact));
+        var facts = await ReadFacts(actor, needs);
+
+        // Those facts can name further streams, such as a group's meetings that are under way.
+        var furtherNeeds = command.NeedsNamedByFacts(facts);
+        if (furtherNeeds.IsEmpty)
+            return facts;
+
+        var furtherFacts = await ReadFacts(actor, furtherNeeds.Except(needs));
+        return facts.AddRange(furtherFacts);
+    }
 
     private async Task<ImmutableArray<KnownFact>> ReadFacts(Actor actor, IEnumerable<StreamId> needs)
     {
@@ -87,14 +89,14 @@ internal sealed class CommandRouter(StreamGrains grains, IConversationGuard guar
             return decidersAnswer;
 
         // The guard reserves her a place in her council's conversation, and Settle then confirms or releases that place.
-        var entry = await guard.Enter(this, person, topic, delivery.Id);
-        if (entry.Stopped is { } guardsAnswer)
+        var admission = await guard.Enter(this, person, topic, delivery.Id);
+        if (admission.BlockingOutcome is { } guardsAnswer)
             return guardsAnswer;
 
         // The guard's fact tells the decider which members of her council already take part.
-        var facts = entry.Fact is { } factOfColleagues ? delivery.Facts.Add(factOfColleagues) : delivery.Facts;
+        var facts = admission.Fact is { } factOfColleagues ? delivery.Facts.Add(factOfColleagues) : delivery.Facts;
         var outcome = await delivery.Grain.Execute(delivery.Id, delivery.Command, person, facts);
-        if (entry.ToSettle is { } conversation)
+        if (admission.ReservedConversation is { } conversation)
             await guard.Settle(this, person, conversation, delivery.Id, outcome);
         return outcome;
     }

@@ -10,10 +10,13 @@ internal interface IConversationGuard
     Task Settle(IGuardDispatcher dispatcher, Actor.Person person, StreamId conversation, CommandId act, Outcome outcome);
 }
 
-/// <summary>What came of asking: a refusal (or unknown), a fact for the decider, and the conversation to tell how the act ended, if it must be told.</summary>
-internal sealed record ConversationEntry(Outcome? Stopped, KnownFact? Fact, StreamId? ToSettle)
+/// <summary>The guard's answer.</summary>
+/// <param name="BlockingOutcome">A refusal or an unknown outcome, if the act may not be delivered.</param>
+/// <param name="Fact">A fact for the decider.</param>
+/// <param name="ReservedConversation">The conversation that must be told how the act ended, if any.</param>
+internal sealed record ConversationEntry(Outcome? BlockingOutcome, KnownFact? Fact, StreamId? ReservedConversation)
 {
-    public static ConversationEntry Free { get; } = new(null, null, null);
+    public static ConversationEntry NotGuarded { get; } = new(null, null, null);
 
     public static ConversationEntry Blocked(Outcome outcome) => new(outcome, null, null);
 
@@ -23,7 +26,7 @@ internal sealed record ConversationEntry(Outcome? Stopped, KnownFact? Fact, Stre
 /// <summary>What a guard may use of the dispatcher.</summary>
 internal interface IGuardDispatcher
 {
-    Task<KnownFact> Ask(StreamId stream);
+    Task<KnownFact> ReadFact(StreamId stream);
 
     Task<Outcome> Send<TCommand>(StreamId to, CommandId id, TCommand command, Actor.Policy policy) where TCommand : class, ICommand;
 }

@@ -37,7 +37,7 @@ internal static class EmailChecks
             yield return "It is addressed to someone else, and the discussion was only copied.";
         if (!IsReplyTo(mail, view))
             yield return "It has another subject, and is not a reply to one of this discussion’s emails.";
-        if (view.Repairs.Any(repair => repair.Event is ThreadEvent.Moved)
+        if (view.BillAndGroupChanges.Any(repair => repair.Event is ThreadEvent.Moved)
             && !mail.Subject.Contains($"[{view.Head!.GroupName}]", StringComparison.OrdinalIgnoreCase))
             yield return $"The discussion has moved to {view.Head.GroupName}.";
         if (ReplyIntent.DoubtAbout(ReplyPart.Join(post.Parts.Where(part => part.IsOwn()))) is { } doubt)

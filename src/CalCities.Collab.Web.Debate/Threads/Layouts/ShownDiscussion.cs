@@ -26,7 +26,7 @@ public sealed class ShownDiscussion
     internal WhoIsHere Here { get; init; } = WhoIsHere.OnlyTheReader;
 
     /// <summary>The rows that Blazor draws itself: rows with a form or a live part, and every row of a prerendered page.</summary>
-    internal IEnumerable<SharedPost> RowsInMarkup { get; init; } = [];
+    internal IEnumerable<SharedPost> BlazorRows { get; init; } = [];
 
     /// <summary>The id of the channel that sends all other rows to the browser as shared HTML. Null without a circuit.</summary>
     internal string? RowChannel { get; init; }
@@ -67,9 +67,9 @@ internal interface IDiscussionActions
 }
 
 /// <summary>The people who have the discussion open.</summary>
-/// <param name="Writing">A sentence that says who is typing, or "".</param>
+/// <param name="WhoIsTyping">A sentence that says who is typing, or "".</param>
 /// <param name="Faces">The names of the few people who get an avatar with their initials.</param>
-internal sealed record WhoIsHere(int Count, string Names, string Writing, ImmutableArray<string> Faces)
+internal sealed record WhoIsHere(int Count, string Names, string WhoIsTyping, ImmutableArray<string> Faces)
 {
-    public static WhoIsHere OnlyTheReader { get; } = new(Count: 1, Names: "", Writing: "", Faces: []);
+    public static WhoIsHere OnlyTheReader { get; } = new(Count: 1, Names: "", WhoIsTyping: "", Faces: []);
 }

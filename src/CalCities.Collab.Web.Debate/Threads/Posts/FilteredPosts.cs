@@ -37,7 +37,7 @@ internal sealed class FilteredPosts
     /// <summary>The places in the thread, from 0, of the matches in the window.</summary>
     public IEnumerable<int> Shown => places.Take(Window.From..Window.To);
 
-    public void Follow(ThreadView view, bool isEndInSight)
+    public void TakeInNewPosts(ThreadView view, bool isEndInSight)
     {
         if (ReferenceEquals(view.Posts, last.Posts))
             return;
@@ -50,7 +50,7 @@ internal sealed class FilteredPosts
         }
 
         last = view;
-        Window.Follow(places.Count, isEndInSight);
+        Window.TakeInNewPosts(places.Count, isEndInSight);
     }
 
     /// <summary>Brings a post into the window; false if it is not among the matches.</summary>

@@ -15,7 +15,7 @@ public sealed record PostInsert(DateTimeOffset At, string Text, string Address)
                     where placed.After is not null
                     let card = new PostInsert(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
                     select (After: placed.After!.Value, Insert: card);
-        var lines = from line in AcceptedChanges(view).Concat(view.Repairs.Select(Repair)).Concat(results)
+        var lines = from line in AcceptedChanges(view).Concat(view.BillAndGroupChanges.Select(Repair)).Concat(results)
                     let post = view.Posts.FindLast(post => post.At <= line.At)
                     where post is not null
                     select (After: post.Id, Insert: line);

@@ -4,7 +4,7 @@ namespace CalCities.Collab.Threads.Posts;
 internal sealed class PostWindow(int from, int to, int count)
 {
     /// <summary>Posts shown at first: three screens.</summary>
-    public const int AtFirst = 60;
+    public const int MaxInitialPosts = 60;
 
     /// <summary>Posts that come with one press.</summary>
     public const int Step = 50;
@@ -19,12 +19,15 @@ internal sealed class PostWindow(int from, int to, int count)
     /// <summary>The length of the whole list.</summary>
     public int Count { get; private set; } = count;
 
-    public static PostWindow AtStart(int count) => new(0, Math.Min(count, AtFirst), count);
+    /// <summary>How many posts come after the window.</summary>
+    public int LaterCount => Count - To;
+
+    public static PostWindow AtStart(int count) => new(0, Math.Min(count, MaxInitialPosts), count);
 
     public static PostWindow AtEnd(int count, int length) => new(Math.Max(0, count - length), count, count);
 
     /// <summary>A window at the list's end takes in new posts. It drops old ones only for a reader who sees that end.</summary>
-    public void Follow(int count, bool isEndInSight)
+    public void TakeInNewPosts(int count, bool isEndInSight)
     {
         if (To > count || (To == Count && (isEndInSight || count - From <= AtMost)))
             (From, To) = (Math.Clamp(From, count - AtMost, count), count);
@@ -47,7 +50,7 @@ internal sealed class PostWindow(int from, int to, int count)
     {
         if (place >= From && place < To)
             return;
-        From = Math.Max(0, place - (AtFirst / 3));
-        To = Math.Min(Count, From + AtFirst);
+        From = Math.Max(0, place - (MaxInitialPosts / 3));
+        To = Math.Min(Count, From + MaxInitialPosts);
     }
 }

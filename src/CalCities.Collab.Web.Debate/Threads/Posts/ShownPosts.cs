@@ -2,7 +2,10 @@ using CalCities.Collab.Live.Html;
 
 namespace CalCities.Collab.Threads.Posts;
 
-/// <summary>Remembers which rows one browser has, and sends only the rows that differ. The first Show sends every row.</summary>
+/// <summary>
+/// Remembers which rows one browser has, and sends only the rows that differ. The first Show sends every row. Most rows go through
+/// the channel as HTML that all readers share. A row with a form or a live card is a "Blazor row", which the page draws itself.
+/// </summary>
 /// <param name="channel">Null in a prerendered page, where Blazor draws every row.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
@@ -13,99 +16,104 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     private static readonly Memo<(string First, string Last, string? Announcement), HtmlPatch> SmallPatches = new(capacity: 16);
 
     private PostList? previousPosts;
-    private PostReader? previousReader;
+    private ReaderRowState? previousRowState;
 
-    /// <summary>The rows that don't go through the channel. This stays the same list object until those rows change.</summary>
-    public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
+    public IReadOnlyList<SharedPost> BlazorRows { get; private set; } = [];
 
     /// <param name="announcement">What a screen reader should say of new posts, if anything.</param>
-    public void Show(PostList posts, PostReader reader, string? announcement)
+    public void Show(PostList posts, ReaderRowState rowState, string? announcement)
     {
-        var changed = ChangedRows(posts, reader);
-        if (changed.Length > 0 || announcement is not null || HasDifferentRows(posts))
-            Update(posts, changed, reader, announcement);
+        var changed = ChangedRows(posts, rowState);
+        if (changed.Length > 0 || announcement is not null || HaveRowsComeOrGone(posts))
+            Update(posts, changed, rowState, announcement);
 
         previousPosts = posts;
-        previousReader = reader;
+        previousRowState = rowState;
     }
 
-    /// <summary>The rows whose post has changed, and the rows that this reader now sees differently.</summary>
-    private SharedPost[] ChangedRows(PostList posts, PostReader reader)
+    /// <summary>The rows whose post has changed since the last call, and the rows that this reader now sees differently.</summary>
+    private SharedPost[] ChangedRows(PostList posts, ReaderRowState rowState)
     {
         var changed = posts.Since(previousPosts);
-        if (previousReader is null || reader == previousReader)
+        if (previousRowState is null || rowState == previousRowState)
             return changed;
 
-        return WithRowsThatLookDifferent(changed, posts, reader, previousReader);
+        return WithRowsThatLookDifferent(changed, posts, rowState, previousRowState);
     }
 
-    /// <summary>This is a separate method so that its lambda is allocated only when the reader has changed.</summary>
-    private static SharedPost[] WithRowsThatLookDifferent(SharedPost[] changed, PostList posts, PostReader reader, PostReader before)
+    /// <summary>This is a separate method so that its lambda is allocated only when the row state has changed.</summary>
+    private static SharedPost[] WithRowsThatLookDifferent(
+        SharedPost[] changed, PostList posts, ReaderRowState rowState, ReaderRowState before)
     {
         var lookDifferent = posts.All.Where(row =>
-            reader.LookOf(row) != before.LookOf(row) || reader.IsDrawnByBlazor(row) != before.IsDrawnByBlazor(row));
+            rowState.LookOf(row) != before.LookOf(row) || rowState.IsDrawnByBlazor(row) != before.IsDrawnByBlazor(row));
         return [.. changed.Union(lookDifferent)];
     }
 
     /// <summary>True if rows have come, gone or moved, as with a new filter.</summary>
-    private bool HasDifferentRows(PostList posts)
+    private bool HaveRowsComeOrGone(PostList posts)
     {
         if (previousPosts is null)
             return true;
         return posts != previousPosts && !posts.All.SequenceEqual(previousPosts.All);
     }
 
-    private void Update(PostList posts, SharedPost[] changed, PostReader reader, string? announcement)
+    private void Update(PostList posts, SharedPost[] changed, ReaderRowState rowState, string? announcement)
     {
         if (channel is null)
         {
-            SetDrawnByBlazor(posts.All);
+            SetRowsInMarkup(posts.All);
             return;
         }
 
-        var sent = RowsForChannel(changed, reader);
-        channel.Send(PatchOf(posts, sent, reader, announcement));
+        var sent = RowsForChannel(changed, rowState);
+        channel.Send(PatchOf(posts, sent, rowState, announcement));
 
-        var mayHaveBlazorRows = sent.Length < changed.Length || DrawnByBlazor.Count > 0;
-        if (mayHaveBlazorRows)
-            SetDrawnByBlazor(Array.FindAll(posts.All, reader.IsDrawnByBlazor));
+        // The Blazor rows are listed again if a row has become one, or if one may have stopped being one.
+        var hasChangedBlazorRow = sent.Length < changed.Length;
+        if (hasChangedBlazorRow || BlazorRows.Count > 0)
+            SetRowsInMarkup(Array.FindAll(posts.All, rowState.IsDrawnByBlazor));
     }
 
-    private void SetDrawnByBlazor(SharedPost[] rows)
+    private void SetRowsInMarkup(SharedPost[] rows)
     {
-        if (!rows.SequenceEqual(DrawnByBlazor))
-            DrawnByBlazor = rows;
+        if (!rows.SequenceEqual(BlazorRows))
+            BlazorRows = rows;
     }
 
     /// <summary>Leaves out the rows that Blazor draws. There are nearly always none, and then nothing is copied.</summary>
-    private static SharedPost[] RowsForChannel(SharedPost[] rows, PostReader reader)
+    private static SharedPost[] RowsForChannel(SharedPost[] rows, ReaderRowState rowState)
     {
         foreach (var row in rows)
         {
-            if (reader.IsDrawnByBlazor(row))
-                return [.. rows.Except(rows.Where(reader.IsDrawnByBlazor))];
+            if (rowState.IsDrawnByBlazor(row))
+                return [.. rows.Except(rows.Where(rowState.IsDrawnByBlazor))];
         }
 
         return rows;
     }
 
-    private static HtmlPatch PatchOf(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
+    private static HtmlPatch PatchOf(PostList posts, SharedPost[] rows, ReaderRowState rowState, string? announcement)
     {
         if (rows.Length is not (1 or 2))
-            return NewPatch(posts, rows, reader, announcement);
+            return NewPatch(posts, rows, rowState, announcement);
 
-        // The cache is kept for each list of posts. The inputs are passed as an argument, so that the lambda needs no closure.
-        var key = (HtmlOf(rows[0], reader), HtmlOf(rows[^1], reader), announcement);
-        var inputs = (posts, rows, reader);
+        // With one row, the first and the last are the same.
+        var key = (HtmlOf(rows[0], rowState), HtmlOf(rows[^1], rowState), announcement);
+
+        // The cache is kept per list of posts, since a patch holds that list's order. Passing the inputs saves a closure.
+        var inputs = (posts, rows, rowState);
         return SmallPatches.Get(owner: posts, key, inputs,
-            static (key, input) => NewPatch(input.posts, input.rows, input.reader, key.Announcement));
+            static (key, input) => NewPatch(input.posts, input.rows, input.rowState, key.Announcement));
     }
 
-    private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
+    private static HtmlPatch NewPatch(PostList posts, SharedPost[] rows, ReaderRowState rowState, string? announcement)
     {
-        var htmlByAnchor = rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, reader), StringComparer.Ordinal);
+        var htmlByAnchor = rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row, rowState), StringComparer.Ordinal);
+
+        // The patch has only the changed rows. Order lists the numbers of all rows to show, and the browser removes any others.
         return new HtmlPatch(IsWhole: false, htmlByAnchor) { Order = posts.NumberRanges, Announcement = announcement };
     }
 
-    private static string HtmlOf(SharedPost post, PostReader reader) => post.Html(reader.LookOf(post)).Markup.Value;
+    private static string HtmlOf(SharedPost post, ReaderRowState rowState) => post.Html(rowState.LookOf(post)).Markup.Value;
 }

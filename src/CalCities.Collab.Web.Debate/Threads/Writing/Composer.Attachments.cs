@@ -25,7 +25,7 @@ public sealed partial class Composer
 
     private async Task Attach(InputFileChangeEventArgs chosen)
     {
-        (notAttached, fileNews) = ([], "");
+        ClearUploadMessages();
         if (chosen.FileCount > Attachment.MaxPerPost)
         {
             notAttached = [$"Nothing was attached. {AttachmentRefusals.TooManyAttachments.Sentence}"];
@@ -47,6 +47,12 @@ public sealed partial class Composer
         {
             uploads--;
         }
+    }
+
+    private void ClearUploadMessages()
+    {
+        notAttached = [];
+        fileNews = "";
     }
 
     private void RefuseFile(string name, string why)
@@ -95,8 +101,8 @@ public sealed partial class Composer
     private async Task<string?> AddToDraft(string name, FileFormat format, byte[] content)
     {
         var stored = await Files.SaveAttachment(Thread, Me, name, format, content, CancellationToken.None);
-        await (scriptStart ?? Task.CompletedTask);
-        if (!await CallScript("attach", Describe(stored)))
+        await (scriptConnected ?? Task.CompletedTask);
+        if (!await CallScript("attach", BoxFile.From(stored)))
             return NotArrived;
         fileNews = $"Attached {PlainText.Line(name)}.";
         return null;
@@ -126,16 +132,6 @@ public sealed partial class Composer
         await CallScript("focusFiles");
         await Files.Discard(UnansweredFile.KindOf(Me), file.Question.Hash);
     }
-
-    /// <summary>A file as the draft in the browser holds it.</summary>
-    private static object Describe(Attachment file) => new
-    {
-        hash = file.Hash,
-        name = file.Name,
-        format = file.Format,
-        length = file.Length,
-        about = FileFormats.Describe(file.Format, file.Length),
-    };
 
     /// <summary>Why a post must wait for a file that was chosen; null if none is left.</summary>
     private string? UnfinishedUpload()

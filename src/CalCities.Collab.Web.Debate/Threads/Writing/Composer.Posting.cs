@@ -11,26 +11,22 @@ public sealed partial class Composer
     private const string AudienceChanged =
         "This was not posted, because its group or readers have changed. Check them, then send it again.";
 
-    /// <summary>The draft that this box posted last. A form that starts a discussion has no thread in which to look it up.</summary>
-    private (string Key, string Text) lastPosted = ("", "");
+    /// <summary>The last posted draft is kept here, because the form for a new discussion has no thread to search for it.</summary>
+    private (string Key, string Text)? lastPosted;
 
     private bool isSending;
 
-    /// <summary>The text that was posted under a draft's key, from any browser: "" if none was, null while that isn't known.</summary>
+    /// <summary>Tells whether a draft was posted, from any browser. If that is this box's draft, the box starts its next one.</summary>
     [JSInvokable]
-    public async Task<string?> TextPostedUnder(string? draftKey)
+    public async Task<PostLookup> LookUpPost(string? draftKey)
     {
         if (isSending)
-            return null;
+            return PostLookup.StillSending;
 
         var postedText = FindPostedText(draftKey);
-        if (postedText is null)
-            return "";
-
-        var isThisBoxsDraft = draftKey == currentKey;
-        if (isThisBoxsDraft)
+        if (postedText is not null && draftKey == currentKey)
             await StartNextDraft(postedText);
-        return postedText;
+        return new PostLookup(IsStillSending: false, postedText);
     }
 
     /// <summary>Posts the draft, unless its group or readers have changed since the writer pressed Post.</summary>
@@ -38,7 +34,7 @@ public sealed partial class Composer
     public async Task<PostAnswer> Post(WrittenPost written, string? audience)
     {
         if (isSending)
-            return PostAnswer.Unsure("It is already being sent.", currentKey);
+            return PostAnswer.Unknown("It is already being sent.", currentKey);
 
         // TakeDraft makes the written draft this box's current one, and so sets currentKey.
         var draft = TakeDraft(written);
@@ -52,7 +48,7 @@ public sealed partial class Composer
         isSending = true;
         try
         {
-            return await CheckAndSend(draft, confirmedWarning: written.Asked);
+            return await CheckAndSend(draft, written.ConfirmedWarning);
         }
         finally
         {
@@ -79,15 +75,15 @@ public sealed partial class Composer
         if (IsUnchangedEdit(draft))
             return PostAnswer.Refused("Nothing has changed. Change the text, or press Cancel.", currentKey);
 
-        // An edit replaces only the revision that the warnings were checked against. If another edit arrives meanwhile, it is refused.
-        var checkedRevision = LatestRevision;
+        // The warnings tell her of edits from elsewhere up to this count. The hub refuses her edit if yet another one arrives first.
+        var editCountAtCheck = EditCount;
 
         // The writer confirms a warning by pressing again. The browser then sends back the warning that it showed.
         var warning = await FindWarning(draft);
         if (warning.Length > 0 && warning != confirmedWarning)
-            return PostAnswer.Warning(warning, currentKey);
+            return PostAnswer.Warned(warning, currentKey);
 
-        var outcome = await Send(draft with { Replaces = checkedRevision }, Editing?.Id);
+        var outcome = await Send(draft with { Replaces = editCountAtCheck }, Editing?.Id);
         return await AnswerOutcome(outcome, draft);
     }
 
@@ -100,7 +96,7 @@ public sealed partial class Composer
         }
 
         if (outcome is not Outcome.Refused { Refusal: var refusal })
-            return PostAnswer.Unsure("The hub can't confirm yet that this was saved.", currentKey);
+            return PostAnswer.Unknown("The hub can't confirm yet that this was saved.", currentKey);
 
         var isKeyUsedUp = refusal == KernelRefusals.CommandIdReused || refusal == ThreadRefusals.PostIdTaken;
         if (!isKeyUsedUp)
@@ -116,20 +112,27 @@ public sealed partial class Composer
         if (Editing is not { Text: { } text })
             return false;
 
-        // If the text was edited without confirming its stance, as the API allows, saving it unchanged still confirms the stance.
-        if (Editing.IsStanceOfEarlierText)
-            return false;
+        var isSameText = text.Body == PlainText.Lines(draft.Text);
+        var hasSameMentions = text.Mentions.Select(mention => mention.Member).ToHashSet().SetEquals(draft.Mentions);
+        return isSameText && hasSameMentions && !UpdatesStance(Editing, draft);
+    }
 
-        var isSameText = text.Body == PlainText.Lines(draft.Text) && text.Mentions.Length == draft.Mentions.Length;
-        var isNewStanceChecked = CheckBoxStance != Stance.None && draft.Stance == CheckBoxStance;
-        return isSameText && !isNewStanceChecked;
+    /// <summary>True if saving the draft would change the stance that is shown on the post.</summary>
+    private bool UpdatesStance(PostView post, Draft draft)
+    {
+        // A program can edit a post without naming a stance. The post's stance is then labeled as outdated until she saves it here.
+        if (post.IsStanceOfEarlierText)
+            return true;
+
+        // The editor has a checkbox for putting her present stance on the post. If she checks it, the draft has that stance.
+        return draft.Stance != Stance.None && draft.Stance == CheckBoxStance;
     }
 
     /// <summary>The text that was posted under a key, by this box or any other. Null if there is none.</summary>
     private string? FindPostedText(string? draftKey)
     {
-        if (draftKey == lastPosted.Key)
-            return lastPosted.Text;
+        if (lastPosted is { } last && last.Key == draftKey)
+            return last.Text;
 
         var post = LatestView?.Invoke().Find(new PostId(draftKey ?? ""));
         return post is { Revisions: [var original, ..] } ? original.Body : null;
@@ -142,10 +145,7 @@ public sealed partial class Composer
         await IgnoreDraftFailure(Drafts.Delete(DraftPlace, DraftCommandId));
         currentKey = NewKey();
         preview = null;
-
-        // The messages about uploads (Composer.Attachments.cs) belonged to the posted draft.
-        notAttached = [];
-        fileNews = "";
+        ClearUploadMessages();
         StateHasChanged();
         return currentKey;
     }

@@ -23,27 +23,36 @@ public sealed partial class Composer
     /// </summary>
     private string? WarningAboutOtherEdit(Draft draft)
     {
-        if (draft.Replaces is null || draft.Replaces == LatestRevision)
+        // Replaces is how often the post had been edited when this draft began. Pages call the original text version 1.
+        if (draft.Replaces is null || draft.Replaces == EditCount)
             return null;
 
-        return $"You edited this post in another tab or on another device. Its version {LatestRevision + 1} is shown above. "
+        return $"You edited this post in another tab or on another device. Its version {EditCount + 1} is shown above. "
             + $"To replace that, press {Labels.Button} again.";
     }
 
     /// <summary>Warns about a name that was typed after an @ but not picked from the list, because nobody would be notified.</summary>
     private async Task<string?> WarningAboutTypedName(Draft draft)
     {
-        var withoutMentions = draft.Text;
-        foreach (var person in await Mentioned(draft))
-            withoutMentions = withoutMentions.Replace($"@{person.Name}", "", StringComparison.Ordinal);
-
-        var earlierText = Editing?.Text?.Body ?? "";
-        var typed = TypedMention.Matches(withoutMentions).Select(match => match.Value);
-        var newName = typed.FirstOrDefault(name => !earlierText.Contains(name, StringComparison.Ordinal));
+        var mentioned = await Mentioned(draft);
+        var typedBeforeEdit = TypedNames(Editing?.Text?.Body ?? "", mentioned);
+        var newName = TypedNames(draft.Text, mentioned).Except(typedBeforeEdit, StringComparer.Ordinal).FirstOrDefault();
         if (newName is null)
             return null;
 
         return $"“{newName}” won’t be told: they can’t read this discussion, or weren’t chosen from the list after @. "
             + $"To send it as it is, press {Labels.Button} again.";
+    }
+
+    /// <summary>The names after an @ that are not mentions. "@Ann Leeds" is returned even if Ann Lee is mentioned.</summary>
+    private static IEnumerable<string> TypedNames(string text, Mention[] mentioned)
+    {
+        foreach (var person in mentioned)
+        {
+            var wholeMention = $@"@{Regex.Escape(person.Name)}(?!\p{{L}})";
+            text = Regex.Replace(text, wholeMention, "", RegexOptions.None, Regex.InfiniteMatchTimeout);
+        }
+
+        return TypedMention.Matches(text).Select(match => match.Value);
     }
 }

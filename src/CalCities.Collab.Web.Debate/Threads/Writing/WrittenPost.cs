@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace CalCities.Collab.Threads.Writing;
 
 /// <summary>A draft as draft-saver.js hands it over. Its text comes just before it, in so many parts.</summary>
@@ -16,7 +18,8 @@ public sealed record WrittenPost(string? Key, long Revision, int Parts, string? 
     public int? Replaces { get; init; }
 
     /// <summary>The hub's warning about this draft, which its writer has confirmed by pressing again.</summary>
-    public string? Asked { get; init; }
+    [JsonPropertyName("asked")]
+    public string? ConfirmedWarning { get; init; }
 
     /// <summary>Null if the browser sent no stance's name.</summary>
     internal Stance? ReadStance() => Enum.TryParse<Stance>(Stance, out var stance) && Enum.IsDefined(stance) ? stance : null;

@@ -11,7 +11,7 @@ internal static class HearingSource
         if (view.IsCancelled || view.Bills.IsEmpty)
             return "";
         var days = California.Day(now).DayNumber - hearing.Day.DayNumber;
-        if (view.Bills.Any(bill => bill.IsOfficial) && !watched.IsLive)
+        if (view.Bills.Any(bill => bill.HasOfficialResult) && !watched.IsLive)
             return "Results marked official are from the Legislature’s own record.";
         var official = days switch
         {

@@ -37,12 +37,12 @@ internal sealed record HearingSpectatorView(HearingId Hearing, HearingBackground
         yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles),
             (nameof(HearingMembersPart.AsksForAye), watched.Featured?.Position?.AsksForAye()));
         yield return Part.Of<HearingNextPart>("next", (id, watched.Next), (nameof(HearingNextPart.Next), watched.Next));
-        var reported = featured is { Entries.IsEmpty: false } or { IsOfficial: true } ? featured : null;
+        var reported = featured is { Reports.IsEmpty: false } or { HasOfficialResult: true } ? featured : null;
         yield return Part.Of<HearingLogPart>("log", (id, reported), (nameof(HearingLogPart.Heard), reported));
         foreach (var rows in watched.Bills.Chunk(RowsInAPart))
         {
             var shows = new Design.Block<BillInFile>(0, [.. rows]);
-            yield return Part.Of<HearingFilePart>($"file-{rows[0].Item}", shows, (nameof(HearingFilePart.Rows), rows));
+            yield return Part.Of<HearingFilePart>($"file-{rows[0].FileNumber}", shows, (nameof(HearingFilePart.Rows), rows));
         }
     }
 
@@ -65,6 +65,6 @@ internal static class WatchingHearings
     {
         var (caller, hearing) = (http.User.Caller(), new HearingId(id));
         return broadcasts.Serve<HearingView, HearingEvent, HearingAudience>(http, new HearingSpectatorView(hearing, backgrounds),
-            async () => hearing.IsReal && await Presence.PersonOf(grains, caller) is { } person ? new(person) : null);
+            async () => hearing.IsWellFormed && await Presence.PersonOf(grains, caller) is { } person ? new(person) : null);
     }
 }

@@ -135,7 +135,7 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
     /// <summary>Before the roll, and while it is called by name: those who have yet to vote, if the city asks for a vote.</summary>
     private IEnumerable<Legislator> ToCallAhead(CityId city, BillHeard bill)
     {
-        var isToCome = (isLive || hearing.Day >= Today) && bill.Standing == HearingStatus.Set && !bill.IsFinished();
+        var isToCome = (isLive || hearing.Day >= Today) && bill.Status == HearingStatus.Set && !bill.IsFinished();
         if (!isToCome || IsOnCall(bill) || SideOf(city, bill)?.AsksForAye is null)
             return [];
         var hasVotes = OpenRoll.Of(bill) is { } roll && roll.Ayes + roll.Noes > 0;
@@ -175,7 +175,7 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
         votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null);
 
     private string Announcements(Legislator person) => string.Join('\n',
-        from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.LastReport?.Entry)).TakeLast(MaxBills)
+        from vote in CastBy(person).OrderBy(vote => (OpenRoll.Of(vote.Bill) is not null, vote.Bill.LastReport?.Number)).TakeLast(MaxBills)
         select $"Your {person.TitledName} {VerbOf(vote.Bill, vote.Ballot)} on {vote.Bill.Number}.");
 
     private bool IsOnFeatured((BillHeard Bill, Ballot Ballot) vote) => vote.Bill.Bill == featured;

@@ -15,7 +15,7 @@ public static class ShownRoll
     public static ImmutableArray<MemberVote> VotesOn(BillHeard bill, HearingId hearing, HearingBackground background)
     {
         if (OpenRoll.Of(bill) is { Votes.IsEmpty: false } open)
-            return background.Members?.Roll(open.Votes) ?? open.Votes;
+            return background.Members?.EveryonesVote(open.Votes) ?? open.Votes;
         var votes = HearingWords.ResultOf(bill)?.Votes ?? [];
         return [.. votes.Select(vote => vote with { Legislator = background.Legislature.WhoCast(vote, hearing, bill.Bill) })];
     }
@@ -35,7 +35,7 @@ public static class ShownRoll
     public static Score ScoreOf(OpenRoll roll, HearingMembers? members, bool? asksForAye) => new(roll.Ayes, roll.Noes)
     {
         Awaited = members is null ? null : NotVoted(roll, members),
-        Needed = members?.Needed,
+        Needed = members?.AyesToPass,
         IsOfLegislators = true,
         WantsNo = asksForAye == false,
     };
@@ -50,9 +50,9 @@ public static class ShownRoll
     {
         if (members is null)
             return "";
-        var missing = members.Needed - roll.Ayes;
+        var missing = members.AyesToPass - roll.Ayes;
         if (missing > NotVoted(roll, members))
-            return FormattableString.Invariant($"It can’t get the {members.Needed} ayes that it needs unless a vote changes.");
+            return FormattableString.Invariant($"It can’t get the {members.AyesToPass} ayes that it needs unless a vote changes.");
         return missing switch
         {
             <= 0 => "It has enough ayes to pass.",

@@ -13,7 +13,7 @@ internal static class SessionActions
         if (room.Role.CanTakeChairsSteps)
             actions.AddRange([session.Phase == Phase.InRecess ? Resume(room) : Recess(room), ClosedSession(room), Adjourn(room)]);
         actions.AddRange([TakeTheChair(room), .. room.Role.CanTakeChairsSteps ? Handovers(room) : [], NameProTem(room)]);
-        if (room.Role.CanTakeChairsSteps && Takeover.IsDue(session))
+        if (room.Role.CanTakeChairsSteps && OfficerHandover.IsDue(session))
             actions.Add(ElectionActions.HandOver);
         if (room.Role.CanKeepRoll)
             actions.AddRange([room.Role.HasStage ? null : Undo(room), CloseRoll(room), InformalRules(room)]);
@@ -119,7 +119,7 @@ internal static class SessionActions
             + $"{Plural.Word(numbers.Count, "It waits", "They wait")} for the next meeting.";
     }
 
-    private static string NewOfficers(Room room) => Takeover.IsDue(room.Session!) ? " The new officers then take office." : "";
+    private static string NewOfficers(Room room) => OfficerHandover.IsDue(room.Session!) ? " The new officers then take office." : "";
 
     private static string Elections(Room room) =>
         room.OpenElections.IsEmpty ? "" : $" Not finished, and no ballots are taken afterward: {string.Join("; ", room.OpenElections)}.";

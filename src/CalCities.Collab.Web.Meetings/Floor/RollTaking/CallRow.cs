@@ -20,7 +20,7 @@ internal enum CallState
 internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choice? Choice, string Note)
 {
     /// <summary>The last entry for this row that the hub has answered.</summary>
-    public string? Answered { get; init; }
+    public string? LastAnsweredPressId { get; init; }
 
     public bool IsRefused { get; init; }
 

@@ -9,10 +9,13 @@ internal sealed record RefusedEntry(int Vote, MemberId Seat, string Words, strin
 /// <summary>The outcomes of what the clerk entered on this page during roll calls, for <see cref="CallingRoll"/> to show.</summary>
 public sealed class RollEntries
 {
-    private readonly Dictionary<(int Vote, MemberId Seat), string?> lastPressIds = [];
+    /// <summary>
+    /// The id of each seat's last answered press. It is put on the row, so that roll-call.js stops showing it as waiting.
+    /// </summary>
+    private readonly Dictionary<(int VoteNumber, MemberId Seat), string?> lastPressIds = [];
 
     /// <summary>While the tally is hidden, the page knows a seat's ballot only from having entered it.</summary>
-    private readonly Dictionary<(int Vote, MemberId Seat), Choice?> enteredChoices = [];
+    private readonly Dictionary<(int VoteNumber, MemberId Seat), Choice?> enteredChoices = [];
 
     private readonly List<RefusedEntry> refused = [];
     private int currentVoteNumber;
@@ -36,15 +39,18 @@ public sealed class RollEntries
             var ballot = answered.Command as MeetingCommand.EnterBallot;
             enteredChoices[(vote, seat)] = ballot?.Choice;
         }
-        else if (answered.Refusal != PressRefusals.NothingToUndo)
+        else
         {
+            // NothingToUndo means that the entry itself was refused, so its undo needs no message.
+            if (answered.Refusal == PressRefusals.NothingToUndo)
+                return;
+
             var shownWords = answered.Press.Undoes is null ? words : "Undo";
             refused.Add(new RefusedEntry(vote, seat, shownWords, Why: answered.Refusal.Sentence));
         }
     }
 
-    /// <summary>Forgets the refusals of earlier votes when a new roll call begins.</summary>
-    public void Follow(Room room)
+    public void ForgetRefusalsOnNewRollCall(Room room)
     {
         if (room.RollCallToEnter is not { } rollCall || rollCall.Vote == currentVoteNumber)
             return;
@@ -66,13 +72,13 @@ public sealed class RollEntries
     {
         var key = (vote, seat.Holder);
         var row = CallRow.Of(room, seat, isAwaited, enteredChoices.GetValueOrDefault(key));
-        row = row with { Answered = lastPressIds.GetValueOrDefault(key) };
+        row = row with { LastAnsweredPressId = lastPressIds.GetValueOrDefault(key) };
 
         var refusedEntry = refused.Find(entry => entry.Vote == vote && entry.Seat == seat.Holder);
         return refusedEntry is null ? row : row with { IsRefused = true, Note = $"{refusedEntry.Words} not recorded" };
     }
 
-    private static (int Vote, MemberId Seat, string Words)? Describe(ICommand command) => command switch
+    private static (int VoteNumber, MemberId Seat, string Words)? Describe(ICommand command) => command switch
     {
         MeetingCommand.EnterBallot entry => (entry.Vote, entry.Seat, MeetingWords.Of(entry.Choice)),
         MeetingCommand.CallAgain entry => (entry.Vote, entry.Seat, "No answer"),

@@ -81,7 +81,7 @@ public sealed partial class AgendaActions
 
     /// <summary>The brief that was approved last, to start from. A removed post is no longer among its sources.</summary>
     private BriefDraft? Approved() => Sent?.Brief is { } brief and ({ IsWithdrawn: false } or { Because: not null })
-        ? new BriefDraft(brief.Text, brief.Cites).WithoutRemoved(Debater.Latest())
+        ? new BriefDraft(brief.Text, brief.Cites).WithoutRemoved(Debater.LatestView())
         : null;
 
     private async Task<BriefDraft> Draft()
@@ -89,7 +89,7 @@ public sealed partial class AgendaActions
         var referral = View.Head!.Bill is { } bill
             ? (await Topics.Read(ReferralId.Of(bill), Debater.Viewer)).View
             : null;
-        return BriefDraft.Of(Debater.Latest(), referral?.ViewsInWords() ?? [], Proposal);
+        return BriefDraft.Of(Debater.LatestView(), referral?.ViewsInWords() ?? [], Proposal);
     }
 
     private async Task<AgendaForecast> Forecast()
@@ -106,14 +106,14 @@ public sealed partial class AgendaActions
 
     private async Task Submit(BriefForm open, int number, int? version)
     {
-        var cites = open.CitesFor(Debater.Latest());
+        var cites = open.CitesFor(Debater.LatestView());
         ThreadCommand command = version is { } read
             ? new ThreadCommand.SendToAgenda(number, read, open.Title, open.Text, cites) { PublishesBrief = open.Publishes }
             : new ThreadCommand.ApproveBrief(number, open.Text, cites) { PublishesBrief = open.Publishes };
         if (await sending.Send(command, Debater.Execute, version is null ? "The brief is saved." : "Sent to the agenda."))
             (form, takesFocus) = (null, true);
         else if (sending.Refused is not null)
-            open.Refused(Debater.Latest(), number);
+            open.Refused(Debater.LatestView(), number);
     }
 
     private async Task TakeOff(int number)

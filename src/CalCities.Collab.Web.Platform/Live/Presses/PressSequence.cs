@@ -13,16 +13,16 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     public const int MaxRemembered = 1_000;
 
     /// <summary>Enough for the last few presses, each of which replaces up to <see cref="PressKnowledge.MaxEarlier"/>.</summary>
-    private const int MaxSuperseded = 64;
+    private const int MaxReplacedIds = 64;
 
     /// <summary>The decisions by the press's id, oldest first. Some may still be running.</summary>
     private readonly OrderedDictionary<string, Task<Outcome>> decisions = new(StringComparer.Ordinal);
 
     /// <summary>The ids of presses that a later press on the same choice has replaced, as when she changes her vote.</summary>
-    private string[] supersededIds = [];
+    private string[] replacedIds = [];
 
     /// <summary>
-    /// Returns one item for each decided press: its refusal, or null if the press was recorded or superseded. The list ends before
+    /// Returns one item for each decided press: its refusal, or null if the press was recorded or replaced. The list ends before
     /// the first undecided press, so that no later press overtakes that one. The browser sends the rest again.
     /// </summary>
     public async Task<IReadOnlyList<Refusal?>> Receive(IEnumerable<Press> presses)
@@ -50,6 +50,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
 
     private async Task<Outcome> DecideOnce(Press press)
     {
+        // Only a forged press has no id, and it is refused.
         var id = press.Id ?? "";
         if (decisions.TryGetValue(id, out var earlierDecision))
             return await earlierDecision;
@@ -77,12 +78,12 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     private async Task<Outcome> Decide(Press press)
     {
         var replacedByThis = press.Earlier ?? [];
-        supersededIds = [.. supersededIds.Concat(replacedByThis).TakeLast(MaxSuperseded)];
+        replacedIds = [.. replacedIds.Concat(replacedByThis).TakeLast(MaxReplacedIds)];
 
         // Undoes is the id of the press that this one takes back, if any.
         var hasNothingToUndo = await WasRefused(press.Undoes);
         var outcome = hasNothingToUndo ? new Outcome.Refused(PressRefusals.NothingToUndo) : await send(press);
-        if (IsFinal(outcome) && !IsSuperseded(press))
+        if (IsFinal(outcome) && !IsReplaced(press))
             show(press, RefusalToShow(press, outcome));
         return outcome;
     }
@@ -95,7 +96,7 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
     }
 
     /// <summary>True if a later press has replaced this one. The page then shows only the later press's outcome.</summary>
-    private bool IsSuperseded(Press press) => supersededIds.Contains(press.Id, StringComparer.Ordinal);
+    private bool IsReplaced(Press press) => replacedIds.Contains(press.Id, StringComparer.Ordinal);
 
-    private Refusal? RefusalToShow(Press press, Outcome outcome) => IsSuperseded(press) ? null : (outcome as Outcome.Refused)?.Refusal;
+    private Refusal? RefusalToShow(Press press, Outcome outcome) => IsReplaced(press) ? null : (outcome as Outcome.Refused)?.Refusal;
 }

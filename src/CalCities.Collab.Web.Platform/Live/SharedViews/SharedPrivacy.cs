@@ -5,7 +5,9 @@ namespace CalCities.Collab.Live.SharedViews;
 /// <summary>A subscriber's hold on a group's shared view, for the streams that the group can keep from outsiders.</summary>
 internal sealed class SharedPrivacy(SharedView view, Func<SeatPrivacy> current, Func<CancellationToken, Task> catchUp)
 {
-    public SharedView View => view;
+    public LiveState State => view.State;
+
+    public Task Ready => view.Ready;
 
     /// <summary>Null until the group has been read, so that nothing is shown on a guess.</summary>
     public SeatPrivacy? Now => view.State is LiveState.Loading or LiveState.Broken ? null : current();
@@ -17,6 +19,8 @@ internal sealed class SharedPrivacy(SharedView view, Func<SeatPrivacy> current, 
     /// <exception cref="TimeoutException">The group can't be read now.</exception>
     public static Task<SeatPrivacy> Read(LiveTopics topics, GroupId group, CancellationToken cancel) =>
         group.ReadPrivacy(new Reader(topics, cancel));
+
+    public void Leave(ISubscriber subscriber) => view.Leave(subscriber);
 
     /// <inheritdoc cref="LiveTopics.CatchUp"/>
     public Task CatchUp(CancellationToken cancel) => catchUp(cancel);

@@ -31,7 +31,10 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         this.stream = stream;
         grain = Source.Stream<TEvent>(stream);
         Now = new StreamSnapshot<TView, TEvent>(TView.Blank(stream), Version: 0, ChangedAt: null);
-        Presence = new PresenceList(Clock, MaxPresent, signals => _ = Signal(signals), () => SubscriberCount, NotifySubscribers);
+        Presence = new PresenceList(Clock, MaxPresent, SendSignals, CountSubscribers, NotifySubscribers);
+
+        void SendSignals(ImmutableArray<PresenceSignal> signals) => _ = Signal(signals);
+        int CountSubscribers() => SubscriberCount;
     }
 
     public static int MaxPresent => TView.MaxPresent;
@@ -53,7 +56,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         }
     }
 
-    /// <summary>The grain calls this after each commit. If a gap remains, Wake has <see cref="Update"/> read the log.</summary>
+    /// <summary>The grain calls this after each commit. If a gap remains, it wakes the loop that calls <see cref="Update"/>.</summary>
     Task IFollower<TEvent>.Advanced(StreamId source, ImmutableArray<Recorded<TEvent>> events)
     {
         if (source == stream && !events.IsDefault)
@@ -88,7 +91,7 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         return WaitUntil(() => Now.Version >= version, atMost, cancel);
     }
 
-    /// <summary>The unfiltered events after a version, up to the one that is folded here.</summary>
+    /// <summary>The events after a version, up to the one that is folded here. No reader's rights are applied yet.</summary>
     public async ValueTask<ImmutableArray<Recorded<TEvent>>> EventsAfter(long after)
     {
         lock (Gate)
@@ -208,9 +211,11 @@ internal sealed class SharedStream<TView, TEvent> : SharedView, IFollower<TEvent
         {
             Logger.LogError(failure, "{Stream} can't be shown from version {Version}.", stream, recorded.Version);
 
-            // The events of this batch that were folded before the failure are still published.
+            // Nothing more will be folded, so the events of this commit that came before the failure are published now.
             Now = before;
             SetState(LiveState.Broken);
+
+            // The background loop ends when it finds the stream broken.
             Wake();
             return before;
         }

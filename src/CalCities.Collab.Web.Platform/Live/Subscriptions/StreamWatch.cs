@@ -1,4 +1,3 @@
-using CalCities.Collab.Groups;
 using CalCities.Collab.Live.SharedViews;
 
 namespace CalCities.Collab.Live.Subscriptions;
@@ -6,6 +5,8 @@ namespace CalCities.Collab.Live.Subscriptions;
 /// <summary>
 /// Follows a <see cref="SharedStream{TView, TEvent}"/> for one reader, and filters it by the slice's visibility rule. Pages hold it
 /// as a <see cref="Watch{TView}"/>, so they need not name its other type arguments.
+/// A stream's version counts its events, so it could reveal how many ballots were cast in a vote whose tally is hidden. The visibility
+/// rule therefore gives a page its own Version, and holds an API client's events back until the vote is closed.
 /// </summary>
 public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     where TVisibility : IVisibility<TView, TEvent>
@@ -35,15 +36,15 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     private bool isDisposed;
     private long? lastSignalAt;
 
-    public StreamWatch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> dispatch, bool present)
+    public StreamWatch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> dispatch, bool announcePresence)
         : base(topics, stream, member, dispatch)
     {
-        showsPresence = present;
+        showsPresence = announcePresence;
         filter = new(static (viewer, snapshot) => snapshot.SeenBy<TVisibility>(viewer), topics.Logger);
         shared = topics.Join<TView, TEvent>(stream, this);
     }
 
-    /// <summary>The latest version that an API client may be sent for now. A higher number would reveal hidden ballots.</summary>
+    /// <summary>The last version that an API client may be told of: what its view shows, and not past a hidden vote's start.</summary>
     public long ApiVersionLimit
     {
         get
@@ -83,7 +84,8 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         }
     }
 
-    public override void Signal(string kind)
+    /// <summary>Tells the stream's other readers what this one is doing, such as typing.</summary>
+    public override void Signal(string activity)
     {
         if (View is null)
             return;
@@ -92,11 +94,11 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
             return;
 
         lastSignalAt = Topics.Clock.GetTimestamp();
-        _ = shared.Signal([new PresenceSignal(Member, kind)]);
+        _ = shared.Signal([new PresenceSignal(Member, activity)]);
     }
 
     /// <summary>
-    /// The next events after a version, up to <see cref="ApiVersionLimit"/>. An event that is hidden from the reader comes as null.
+    /// The next events after a version, as far as an API client may have them now. An event that is hidden from her comes as null.
     /// </summary>
     public async ValueTask<ImmutableArray<(long Version, Recorded<TEvent>? Event)>> EventsAfter(long after)
     {
@@ -104,6 +106,8 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         lock (Gate)
         {
             Refresh();
+
+            // These events were folded before the refresh, so only a hidden vote limits them.
             var versionLimit = View is null ? 0 : TVisibility.ApiVersionLimit(Viewer!, unfiltered!);
             var visible = ImmutableArray.CreateBuilder<(long, Recorded<TEvent>?)>(events.Length);
             foreach (var recorded in events)
@@ -124,7 +128,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
         lock (Gate)
             isDisposed = true;
-        privacy?.View.Leave(this);
+        privacy?.Leave(this);
         return base.DisposeAsync();
     }
 
@@ -137,7 +141,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
     }
 
-    /// <summary>False for an event that the reader may not see, or she could count a hidden vote's ballots by her page's updates.</summary>
+    /// <summary>True if the page must render again. Hidden events don't count, since each render would reveal one.</summary>
     private protected override bool HasVisibleChange()
     {
         lock (Gate)
@@ -145,16 +149,21 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
             var snapshot = shared.Now;
             try
             {
-                // A page that shows nothing, or is about to, is always refreshed.
-                var showsNothing = rendered.Version == 0;
-                if (showsNothing || CurrentViewer() is not { } viewer)
+                var hasRenderedNothing = rendered.Version == 0;
+                if (hasRenderedNothing)
                     return true;
 
-                var restrictingGroup = FollowRestrictingGroup(viewer, snapshot.View);
-                if (IsStreamKeptFrom(viewer, restrictingGroup))
+                // The reader has been signed out or suspended.
+                if (CurrentViewer() is not { } viewer)
+                    return true;
+
+                SubscribeToPrivacy(viewer, snapshot.View);
+                if (IsStreamHiddenFrom(viewer, snapshot.View))
                     return true;
 
                 var state = CurrentState();
+
+                // This is the Version that a refresh would set, without the cost of filtering the view.
                 var visibleVersion = TVisibility.PageVersion(viewer, snapshot.View, snapshot.Version);
                 return rendered != new PageValues(viewer, state, visibleVersion, shared.Presence.Current);
             }
@@ -171,13 +180,13 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         lock (Gate)
         {
             if (CurrentViewer() is { } viewer)
-                FollowRestrictingGroup(viewer, shared.Now.View);
+                SubscribeToPrivacy(viewer, shared.Now.View);
         }
 
         if (privacy is null)
             return;
         await privacy.CatchUp(cancel);
-        await privacy.View.Ready.WaitAsync(cancel);
+        await privacy.Ready.WaitAsync(cancel);
     }
 
     private protected override void RefreshForPage()
@@ -205,8 +214,9 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         Viewer = CurrentViewer();
         unfiltered = snapshot.View;
 
-        var restrictingGroup = Viewer is null ? null : FollowRestrictingGroup(Viewer, snapshot.View);
-        if (Viewer is not null && IsStreamKeptFrom(Viewer, restrictingGroup))
+        if (Viewer is not null)
+            SubscribeToPrivacy(Viewer, snapshot.View);
+        if (Viewer is not null && IsStreamHiddenFrom(Viewer, snapshot.View))
         {
             // The reader sees nothing. The state is read again, since it is "loading" if the group's settings were only just asked for.
             Show(view: null, version: 0, CurrentState());
@@ -226,30 +236,29 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
     }
 
-    /// <summary>The worst of three states: the stream's, the reader's account's, and that of the group's privacy settings.</summary>
     private LiveState CurrentState()
     {
-        var privacyState = privacy?.View.State ?? LiveState.Live;
-        return WorstState(privacyState);
+        var privacyState = privacy?.State ?? LiveState.Live;
+        return WorstOfStreamAccountAnd(privacyState);
     }
 
-    /// <summary>A group with a private roster can keep its streams from a reader. Until its settings load, it does.</summary>
-    private bool IsStreamKeptFrom(Viewer viewer, GroupId? restrictingGroup)
+    /// <summary>A group with a private roster can hide its streams from a reader. They stay hidden until its settings load.</summary>
+    private bool IsStreamHiddenFrom(Viewer viewer, TView view)
     {
-        if (restrictingGroup is not { } group)
+        if (TVisibility.RestrictingGroup(viewer, Stream, view) is not { } group)
             return false;
         if (privacy?.Now is not { } settings)
             return true;
         return !SeatRights.MayReadRecords(viewer.Profile, group, settings);
     }
 
-    /// <summary>Returns the group that can hide the stream from this reader, and subscribes once to the group's privacy settings.</summary>
-    private GroupId? FollowRestrictingGroup(Viewer viewer, TView view)
+    /// <summary>If a group can hide the stream from this reader, subscribes once to that group's privacy settings.</summary>
+    private void SubscribeToPrivacy(Viewer viewer, TView view)
     {
-        var restrictingGroup = TVisibility.RestrictingGroup(viewer, Stream, view);
-        if (restrictingGroup is { } group && !isDisposed)
-            privacy ??= SharedPrivacy.Join(Topics, group, this);
-        return restrictingGroup;
+        if (privacy is not null || isDisposed)
+            return;
+        if (TVisibility.RestrictingGroup(viewer, Stream, view) is { } group)
+            privacy = SharedPrivacy.Join(Topics, group, this);
     }
 
     private void UpdatePresence()

@@ -94,7 +94,7 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
     }
 
     /// <summary>Returns the worst of three states: the given one, the shared view's and the account's.</summary>
-    private protected LiveState WorstState(LiveState other = LiveState.Live)
+    private protected LiveState WorstOfStreamAccountAnd(LiveState other)
     {
         ReadOnlySpan<LiveState> worstFirst = [LiveState.Broken, LiveState.Loading, LiveState.Behind];
         foreach (var state in worstFirst)

@@ -21,5 +21,5 @@ public abstract class Watch<TView> : Subscription where TView : class
     public abstract Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default);
 
     /// <summary>Tells the others that the reader is writing. Call it at every key: one call in two seconds is passed on.</summary>
-    public abstract void Signal(string kind);
+    public abstract void Signal(string activity);
 }

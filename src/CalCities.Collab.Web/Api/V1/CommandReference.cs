@@ -21,7 +21,7 @@ internal static class CommandReference
             schema.Description = (await context.GetOrCreateSchemaAsync(type, cancellationToken: cancel)).Description;
             context.Document!.AddComponent<IOpenApiSchema>(kind, schema);
             var fields = CommandShapes.FieldsOf(CommandShapes.ContractOf(type)).Select(InWords).DefaultIfEmpty("none");
-            lines.Add($"| `{kind}` | {string.Join("; ", fields)} | {(RightsTable.OfTheDomain.IsForTokens(kind) ? "yes" : "no")} |");
+            lines.Add($"| `{kind}` | {string.Join("; ", fields)} | {(RightsTable.OfTheDomain.TokensMaySend(kind) ? "yes" : "no")} |");
         }
 
         sending.Description = string.Join('\n', lines);

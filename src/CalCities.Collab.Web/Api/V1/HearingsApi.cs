@@ -40,7 +40,7 @@ internal static class HearingsApi
         Versioned.Answer(http, topics, new HearingId(id), (view, version) =>
             TypedResults.Ok(new HearingAnswer(
                 id, version, view.Committee, new HearingId(id).Day, view.IsCancelled,
-                [.. view.When.Select(sitting => new SittingAnswer(sitting.Time, sitting.Room, sitting.Note))],
+                [.. view.CorrectedSittings.Select(sitting => new SittingAnswer(sitting.Time, sitting.Room, sitting.Note))],
                 [.. view.Bills.Select(Shown)])));
 
     private static HearingRowAnswer Shown(HearingRow row) => new(
@@ -48,15 +48,15 @@ internal static class HearingsApi
         row.Hearing.IsFloor ? null : row.LettersDue, row.IsDueKnown, row.Count);
 
     private static HeardBillAnswer Shown(BillHeard heard) => new(
-        heard.Bill.Value, heard.Number, heard.Item, heard.Standing.ToString(), heard.MovedTo, [.. heard.Entries.Select(Shown)],
+        heard.Bill.Value, heard.Number, heard.Item, heard.Status.ToString(), heard.MovedTo, [.. heard.Reports.Select(Shown)],
         (heard.Outcome?.Roll ?? heard.Record?.RollCalls.LastOrDefault()) is { } roll
             ? new(roll.Ayes, roll.Noes, roll.NotVoting, roll.Passed, roll.Motion)
             : null,
         heard.Outcome is { } outcome ? new(outcome.Kind.ToString(), outcome.Certainty.ToString(), outcome.InWords()) : null);
 
-    private static ReportAnswer Shown(HearingEntry entry) => new(
-        entry.Entry, entry.Moment.Kind.ToString(), entry.Moment.Ayes, entry.Moment.Noes, entry.Moment.Words, entry.At,
-        entry.By.DisplayName, entry.IsConfirmed, entry.StruckBy is not null);
+    private static ReportAnswer Shown(HearingReport entry) => new(
+        entry.Number, entry.Moment.Kind.ToString(), entry.Moment.Ayes, entry.Moment.Noes, entry.Moment.Words, entry.At,
+        entry.By.DisplayName, entry.IsConfirmed, entry.TakenBackBy is not null);
 }
 
 /// <summary>A hearing in a list.</summary>

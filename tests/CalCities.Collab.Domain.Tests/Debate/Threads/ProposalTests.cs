@@ -224,15 +224,15 @@ public sealed class ProposalTests
     {
         var about = new ThreadFact(Eq, Sb54, "Who pays for the bins?", Readers.GroupOnly);
         var counted = from command in Sample.OfEvery<ThreadCommand>(First)
-                      where ((ICommand)command).Joins(Nothing.Stream, about) is not null
+                      where ((ICommand)command).ConversationTopicIn(Nothing.Stream, about) is not null
                       select command.GetType().Name;
         Assert.Equal(
             [
                 "AcceptChange", "Agree", "AnswerPoll", "AskGroup", "DeclineChange", "Edit", "NameCondition", "Open", "OpenPoll", "Pick",
                 "Post", "Propose", "RestoreProposal", "Reword", "SetStance", "Sound", "SuggestChange", "Summarize",
             ], counted.Order(StringComparer.Ordinal));
-        Assert.Null(((ICommand)new Sound(1, 1, null)).Joins(Nothing.Stream, about));
-        Assert.Null(((ICommand)new Pick(1, 0, IsPicked: false)).Joins(Nothing.Stream, about));
+        Assert.Null(((ICommand)new Sound(1, 1, null)).ConversationTopicIn(Nothing.Stream, about));
+        Assert.Null(((ICommand)new Pick(1, 0, IsPicked: false)).ConversationTopicIn(Nothing.Stream, about));
     }
 
     [Fact]

@@ -138,7 +138,7 @@ public sealed class ThreadDeciderTests
     {
         var (here, there) = (new ThreadId("t1").Stream, new ThreadId("t2").Stream);
         var about = new ThreadFact(Eq, Sb54, "Who pays for the bins?", Readers.GroupOnly);
-        ConversationTopic? Of(ThreadCommand command, StreamId to, Fact? told) => ((ICommand)command).Joins(to, told);
+        ConversationTopic? Of(ThreadCommand command, StreamId to, Fact? told) => ((ICommand)command).ConversationTopicIn(to, told);
 
         Assert.Equal(new ConversationTopic(Eq, Sb54.Value), Of(Say(First, "a"), here, about));
         Assert.Equal(new ConversationTopic(new("cs"), Sb54.Value), Of(new ThreadCommand.Agree(First), there, about with { Group = new("cs") }));

@@ -151,7 +151,7 @@ public sealed class ThreadPropertyTests
     private static string Everything(ThreadView? view) => view is null ? "" :
         string.Join('\n', typeof(ThreadView).GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(property => property.GetIndexParameters().Length == 0 && property.Name is not ("EqualityContract" or "Removed" or "Places"))   // sets of ids, in no order
-            .Where(property => property is not { Name: "BeforeCut", GetMethod.IsPrivate: true })   // only filters quotations out of emails
+            .Where(property => property is not { Name: "UnredactedPosts", GetMethod.IsPrivate: true }) // It only filters emails.
             .Select(property => $"{property.Name} {JsonSerializer.Serialize(AsPairs(property.GetValue(view)), Kinds.Json)}"))
         + string.Join('|', view.Posts.Select(p => p.Quote is { } quote ? view.Excerpt(quote) : ""));
 }

@@ -86,7 +86,7 @@ internal sealed class ElectionMeeting
     public List<(Recorded<ElectionEvent> Recorded, NoticeAction.Notify[] Told)> Log { get; } = [];
 
     /// <summary>The treasurer once the meeting's winners have taken office.</summary>
-    public string? Seated => Takeover.WinnersOf(View.Session!).Select(won => won.Officer).Concat(Group.Officers)
+    public string? Seated => OfficerHandover.WinnersOf(View.Session!).Select(won => won.Officer).Concat(Group.Officers)
         .FirstOrDefault(one => string.Equals(one.Title, "Treasurer", StringComparison.OrdinalIgnoreCase))?.Member.Value;
 
     /// <summary>As the page that opens a round lists them.</summary>

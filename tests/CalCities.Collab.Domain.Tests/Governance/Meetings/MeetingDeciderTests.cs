@@ -905,11 +905,12 @@ public sealed class MeetingDeciderTests
     public void What_is_said_in_a_noticed_meeting_is_public_and_elsewhere_it_is_talk_on_its_bill()
     {
         ICommand speak = new MeetingCommand.AskToSpeak(Ana.Member, Side.For);
-        Assert.Null(speak.Joins(OnSb54.Stream, MeetingDecider.GetFact(OnSb54.State)));
+        Assert.Null(speak.ConversationTopicIn(OnSb54.Stream, MeetingDecider.GetFact(OnSb54.State)));
         var unnoticed = Opened(Prepared(Nothing.Do(Chair, new MeetingCommand.Schedule(Eq, "Tomorrow", false, By.Start.AddDays(1), Hall))).Do(Clerk, new MeetingCommand.OpenRoll(Eq)));
-        Assert.Equal(new ConversationTopic(Eq, "june"), speak.Joins(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.State)));
-        Assert.Equal(new ConversationTopic(Eq, Sb54.Value), speak.Joins(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.Do(Chair, new MeetingCommand.CallItem(4)).State)));
-        Assert.Null(((ICommand)Votes(Ana, Choice.Yes)).Joins(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.State)));
+        Assert.Equal(new ConversationTopic(Eq, "june"),
+            speak.ConversationTopicIn(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.State)));
+        Assert.Equal(new ConversationTopic(Eq, Sb54.Value), speak.ConversationTopicIn(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.Do(Chair, new MeetingCommand.CallItem(4)).State)));
+        Assert.Null(((ICommand)Votes(Ana, Choice.Yes)).ConversationTopicIn(unnoticed.Stream, MeetingDecider.GetFact(unnoticed.State)));
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class WrittenDebateTests
             Assert.Empty(unheard.Do(Ana, new Leave(Ana.Member)).Now().Speakers.Unheard);
         });
         OnSb54.When(report, Ben).ThenRefused(MeetingRefusals.NotYourSeat);
-        Assert.Null(((ICommand)report).Joins(OnSb54.Stream, MeetingDecider.GetFact(OnSb54.Do(Chair, new Recess()).State)));
+        Assert.Null(((ICommand)report).ConversationTopicIn(OnSb54.Stream, MeetingDecider.GetFact(OnSb54.Do(Chair, new Recess()).State)));
     }
 
     [Fact]

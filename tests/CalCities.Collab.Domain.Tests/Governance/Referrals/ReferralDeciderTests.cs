@@ -198,7 +198,7 @@ public sealed class ReferralDeciderTests
         ICommand[] commands = [ReferralPast.Comment, Answering, View, new WithdrawComment(Eq), Asking];
 
         Assert.Equal([new(Eq, Bill.Value), new(Eq, Bill.Value), new(Latino, Bill.Value), null, null],
-            commands.Select(command => command.Joins(Nothing.Stream, null)));
+            commands.Select(command => command.ConversationTopicIn(Nothing.Stream, null)));
     }
 
     [Fact]

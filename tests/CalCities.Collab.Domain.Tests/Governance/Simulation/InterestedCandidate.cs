@@ -108,7 +108,7 @@ internal sealed class InterestedCandidate(int seed)
         }
 
         if (!room.View.IsSitting)
-            Check(room.Group.Officers.SequenceEqual(Takeover.WinnersOf(session).Select(won => won.Officer)),
+            Check(room.Group.Officers.SequenceEqual(OfficerHandover.WinnersOf(session).Select(won => won.Officer)),
                 "The group has another treasurer.");
     }
 

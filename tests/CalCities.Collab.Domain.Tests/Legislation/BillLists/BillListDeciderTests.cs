@@ -153,7 +153,8 @@ public sealed class BillListDeciderTests
     [Fact]
     public void A_note_or_position_on_a_shared_list_joins_the_conversation_on_its_bill()
     {
-        static ConversationTopic? Joins(ICommand command, Sharing sharing) => command.Joins(Nothing.Stream, new BillListFact(sharing));
+        static ConversationTopic? Joins(ICommand command, Sharing sharing) =>
+            command.ConversationTopicIn(Nothing.Stream, new BillListFact(sharing));
 
         Assert.Equal(new(null, Ab1.Value), Joins(Note("Oppose it", 0), InDavis));
         Assert.Equal(new(Eq, Ab1.Value), Joins(new Edit([Ab1]) { Position = new(Position.Oppose) }, InEq));

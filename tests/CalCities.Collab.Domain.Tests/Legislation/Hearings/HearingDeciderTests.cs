@@ -55,23 +55,23 @@ public sealed class HearingDeciderTests
         ];
 
         foreach (var order in new[] { said, [.. said.Reverse()] })
-            Assert.Equal(now, order.Aggregate(Known(NextWeek), (hearing, word) => hearing.Do(word.Item1, word.Item2)).State.Find(Trees)!.Standing);
+            Assert.Equal(now, order.Aggregate(Known(NextWeek), (hearing, word) => hearing.Do(word.Item1, word.Item2)).State.Find(Trees)!.Status);
     }
 
     /// <summary>Staff who take back that a hearing is cancelled say so of each of its bills.</summary>
     [Fact]
     public void What_staff_say_is_set_is_so_until_the_Legislature_calls_it_off_anew()
     {
-        var (postponed, gone) = (new SeenBill(Trees, null, HearingStatus.Postponed, null), new SeenBill(Trees, null, HearingStatus.Gone, null));
+        var (postponed, gone) = (new BillListing(Trees, null, HearingStatus.Postponed, null), new BillListing(Trees, null, HearingStatus.Gone, null));
         var set = Ahead.Do(By.Rule, new HearingCommand.ListFromHistory(postponed)).Do(Staff, new HearingCommand.List(Set(Trees)));
 
         set.When(new HearingCommand.ListFromHistory(postponed), By.Rule).ThenNothing();
-        Assert.Equal(HearingStatus.Set, set.State.Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Set, set.State.Find(Trees)!.Status);
         set.Do(By.Rule, new HearingCommand.ListFromHistory(Set(Trees))).When(new HearingCommand.ListFromHistory(postponed), By.Rule)
             .ThenRecorded(new HearingEvent.Listed(ListSource.History, [new(Trees, "AB 9001", null, HearingStatus.Postponed, null, HearingStatus.Postponed)], null));
 
         var backOn = Ahead.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, true))).Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false)));
-        Assert.Equal(HearingStatus.Gone, backOn.Do(By.TheHub, new HearingCommand.Observe("", null, [gone])).State.Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Gone, backOn.Do(By.TheHub, new HearingCommand.Observe("", null, [gone])).State.Find(Trees)!.Status);
     }
 
     [Fact]
@@ -83,16 +83,16 @@ public sealed class HearingDeciderTests
     public void Staff_arrange_a_hearing_and_cancel_it_with_all_its_bills()
     {
         var arranged = Ahead.Do(Staff, new HearingCommand.Arrange(new("2 p.m.", "", "", By.Start.AddDays(2), false)));
-        Assert.Equal(new Sitting("2 p.m.", "Room 447", ""), arranged.State.When.Single());
+        Assert.Equal(new Sitting("2 p.m.", "Room 447", ""), arranged.State.CorrectedSittings.Single());
         Assert.Equal(By.Start.AddDays(2), arranged.State.LettersDue(NextWeek, LetterRules.Initial));
 
         var off = arranged.Do(Staff, new HearingCommand.Arrange(new("2 p.m.", "", "", null, true)));
         Assert.True(off.State.IsCancelled);
-        Assert.Equal([HearingStatus.Cancelled, HearingStatus.Cancelled], off.State.Bills.Select(bill => bill.Standing));
+        Assert.Equal([HearingStatus.Cancelled, HearingStatus.Cancelled], off.State.Bills.Select(bill => bill.Status));
 
         var on = off.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false)));
         Assert.False(on.State.IsCancelled);
-        Assert.Equal([HearingStatus.Set, HearingStatus.Set], on.State.Bills.Select(bill => bill.Standing));
+        Assert.Equal([HearingStatus.Set, HearingStatus.Set], on.State.Bills.Select(bill => bill.Status));
         Assert.Equal(LetterRules.Initial.Of("CX15").DueFor(NextWeek.Day), on.State.LettersDue(NextWeek, LetterRules.Initial));
     }
 
@@ -130,8 +130,8 @@ public sealed class HearingDeciderTests
 
         // There it stands only where the Legislature lists it itself.
         var (there, gone) = (Known(HearingId.Of("CX15", wrong)).Do(By.Rule, new HearingCommand.ListFromHistory(Set(Trees))), new HearingCommand.ListFromHistory(new(Trees, null, HearingStatus.Gone, null)));
-        Assert.Equal(HearingStatus.Gone, there.Do(By.Rule, gone).State.Find(Trees)!.Standing);
-        Assert.Equal(HearingStatus.Set, there.Do(By.TheHub, Seen(Trees)).Do(By.Rule, gone).State.Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Gone, there.Do(By.Rule, gone).State.Find(Trees)!.Status);
+        Assert.Equal(HearingStatus.Set, there.Do(By.TheHub, Seen(Trees)).Do(By.Rule, gone).State.Find(Trees)!.Status);
     }
 
     [Fact]
@@ -163,9 +163,9 @@ public sealed class HearingDeciderTests
         var late = off.When(new HearingCommand.Observe("", null, [Set(Taxes)]), By.TheHub)
             .ThenRecorded(new HearingEvent.Listed(ListSource.Extract, [new(Taxes, "SB 9002", null, HearingStatus.Set, null, HearingStatus.Cancelled)], null));
 
-        Assert.Equal(HearingStatus.Cancelled, late.State.Find(Taxes)!.Standing);
+        Assert.Equal(HearingStatus.Cancelled, late.State.Find(Taxes)!.Status);
         late.When(new HearingCommand.Observe("", null, [Set(Taxes)]), By.TheHub).ThenNothing();
-        Assert.Equal(HearingStatus.Set, late.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false))).State.Find(Taxes)!.Standing);
+        Assert.Equal(HearingStatus.Set, late.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false))).State.Find(Taxes)!.Status);
     }
 
     [Fact]
@@ -176,17 +176,17 @@ public sealed class HearingDeciderTests
 
         var back = off.When(listed, By.TheHub).ThenRecorded(new HearingEvent.Listed(ListSource.Extract, [new(Taxes, "SB 9002", null, HearingStatus.Set, null, HearingStatus.Cancelled)], null));
 
-        Assert.Equal(HearingStatus.Cancelled, back.State.Find(Taxes)!.Standing);
+        Assert.Equal(HearingStatus.Cancelled, back.State.Find(Taxes)!.Status);
         back.When(listed, By.TheHub).ThenNothing();
-        Assert.Equal(HearingStatus.Set, back.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false))).State.Find(Taxes)!.Standing);
-        Assert.Equal(HearingStatus.Set, off.Do(Staff, new HearingCommand.List(Set(Taxes))).Do(By.TheHub, listed).State.Find(Taxes)!.Standing);
+        Assert.Equal(HearingStatus.Set, back.Do(Staff, new HearingCommand.Arrange(new("", "", "", null, false))).State.Find(Taxes)!.Status);
+        Assert.Equal(HearingStatus.Set, off.Do(Staff, new HearingCommand.List(Set(Taxes))).Do(By.TheHub, listed).State.Find(Taxes)!.Status);
     }
 
     /// <summary>Before, such a bill was told as set; the log keeps that for ever.</summary>
     [Fact]
     public void What_was_recorded_as_set_on_a_cancelled_hearing_stays_so() =>
         Assert.Equal(HearingStatus.Set, Known(NextWeek).Given(new HearingEvent.Arranged(new("", "", "", null, true), Line),
-            new HearingEvent.Listed(ListSource.Extract, [new(Taxes, "SB 9002", null, HearingStatus.Set, null, HearingStatus.Set)], null)).State.Find(Taxes)!.Standing);
+            new HearingEvent.Listed(ListSource.Extract, [new(Taxes, "SB 9002", null, HearingStatus.Set, null, HearingStatus.Set)], null)).State.Find(Taxes)!.Status);
 
     [Fact]
     public void Only_staff_keep_the_list_and_of_days_that_are_not_over()
@@ -262,17 +262,17 @@ public sealed class HearingDeciderTests
 
         Open.When(Report(Trees, MomentKind.ReconsiderationGranted), Mayor).ThenRefused(HearingRefusals.NothingToReconsider);
         failed.When(Report(Trees, MomentKind.AuthorPresents), Mayor).ThenRefused(HearingRefusals.ResultIsIn);   // a phone that sends late
-        Assert.True(failed.State.Find(Trees)!.IsDone);
+        Assert.True(failed.State.Find(Trees)!.HasReportedResult);
         Assert.Null(failed.State.UpNow);
 
         var again = failed.Do(Other, Report(Trees, MomentKind.ReconsiderationGranted)).Do(Other, Report(Trees, MomentKind.Passed, 5, 4));
-        Assert.Equal((MomentKind.Passed, 4), (again.State.Find(Trees)!.LastReport!.Moment.Kind, again.State.Find(Trees)!.Entries.Length));
+        Assert.Equal((MomentKind.Passed, 4), (again.State.Find(Trees)!.LastReport!.Moment.Kind, again.State.Find(Trees)!.Reports.Length));
 
         failed.When(new HearingCommand.Strike(2), Other).ThenRefused(HearingRefusals.NotYours);
         failed.When(new HearingCommand.Strike(9), Staff).ThenRefused(HearingRefusals.NoSuchEntry);
         var corrected = failed.Do(Mayor, new HearingCommand.Strike(2)).Do(Mayor, Report(Trees, MomentKind.Passed, 5, 4));
         Assert.Equal((MomentKind.Passed, "Council Member, Davis"),
-            (corrected.State.Find(Trees)!.LastReport!.Moment.Kind, corrected.State.Find(Trees)!.Entries[1].StruckBy!.DisplayName));
+            (corrected.State.Find(Trees)!.LastReport!.Moment.Kind, corrected.State.Find(Trees)!.Reports[1].TakenBackBy!.DisplayName));
         corrected.When(new HearingCommand.Strike(2), Staff).ThenRefused(HearingRefusals.NoSuchEntry);
         Assert.Equal(MomentKind.ItemUp, failed.Do(Staff, new HearingCommand.Strike(2)).State.Find(Trees)!.LastReport!.Moment.Kind);
     }
@@ -323,11 +323,11 @@ public sealed class HearingDeciderTests
         var told = Open.Do(Mayor, Report(Trees, MomentKind.Passed, 7, 1));
 
         var official = told.Given(new HearingEvent.RollCalled(Trees, "AB 9001", roll));
-        Assert.Equal(told.State.Find(Trees)!.Outcome, official.State.Find(Trees)!.Overruled());
+        Assert.Equal(told.State.Find(Trees)!.Outcome, official.State.Find(Trees)!.OverruledOutcome());
 
-        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed, 8, 1))).Overruled());
-        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed))).Overruled());
-        Assert.NotNull(After(Open.Do(Mayor, Report(Trees, MomentKind.Failed))).Overruled());
+        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed, 8, 1))).OverruledOutcome());
+        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed))).OverruledOutcome());
+        Assert.NotNull(After(Open.Do(Mayor, Report(Trees, MomentKind.Failed))).OverruledOutcome());
         Assert.Equal("Passed 8–1 (official)", After(Known(Today)).Outcome!.WithCertainty());   // told before the list
 
         BillHeard After(FakeHearing room) => room.Given(new HearingEvent.RollCalled(Trees, "AB 9001", roll)).State.Find(Trees)!;
@@ -341,7 +341,7 @@ public sealed class HearingDeciderTests
     [Fact]
     public void Before_its_hour_a_hearing_has_no_result_unless_staff_say_that_it_has_begun()
     {
-        foreach (var result in Enum.GetValues<MomentKind>().Where(BillHeard.Ends))
+        foreach (var result in Enum.GetValues<MomentKind>().Where(BillHeard.IsResult))
             Morning.At(California.At(Today.Day, new(13, 29))).When(Report(Trees, result), Mayor).ThenRefused(HearingRefusals.NotUnderWay);
         Morning.When(Report(Trees, MomentKind.Passed), Staff).ThenRefused(HearingRefusals.NotUnderWay);
 
@@ -380,7 +380,7 @@ public sealed class HearingDeciderTests
 
     private static FakeHearing Known(HearingId hearing) => new FakeHearing(hearing.Stream).Knowing(Trees.Stream, new BillFact("AB 9001", "Street trees")).Knowing(Taxes.Stream, new BillFact("SB 9002", "Taxes"));
 
-    private static SeenBill Set(BillId bill) => new(bill, null, HearingStatus.Set, null);
+    private static BillListing Set(BillId bill) => new(bill, null, HearingStatus.Set, null);
 
     private static HearingCommand.Observe Seen(params BillId[] bills) => new("Local Government", [new("1:30 p.m.", "Room 447", "")], [.. bills.Select(Set)]);
 

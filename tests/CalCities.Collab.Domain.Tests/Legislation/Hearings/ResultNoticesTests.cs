@@ -31,7 +31,7 @@ public sealed class ResultNoticesTests
                     room.Import(story.NextExtract());
                 else
                     room.Do(story.NextInRoom(room.Heard), story.OneIn(4) ? Mayor : Staff);
-                var (last, outcome) = (room.Told.LastOrDefault(TakenBack), room.Heard.Settled()?.InWords() ?? TakenBack);
+                var (last, outcome) = (room.Told.LastOrDefault(TakenBack), room.Heard.ConfirmedOutcome()?.InWords() ?? TakenBack);
                 Assert.True(Agree(last, outcome), $"Seed {seed}: told “{last}”, but it is “{outcome}”.");
             }
 

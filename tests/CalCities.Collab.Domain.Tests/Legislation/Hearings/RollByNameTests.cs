@@ -76,8 +76,9 @@ public sealed class RollByNameTests
 
         var bill = named.State.Find(Trees)!;
         Assert.Equal((12, Certainty.Reported), (bill.Outcome!.Votes.Length, bill.Outcome.Certainty));
-        Assert.Equal((0, Certainty.Confirmed), (bill.Settled()!.Votes.Length, bill.Settled()!.Certainty));
-        Assert.Equal(12, Do(named, Staff, new HearingCommand.Confirm(bill.LastReport!.Entry)).State.Find(Trees)!.Settled()!.Votes.Length);
+        Assert.Equal((0, Certainty.Confirmed), (bill.ConfirmedOutcome()!.Votes.Length, bill.ConfirmedOutcome()!.Certainty));
+        var confirmed = Do(named, Staff, new HearingCommand.Confirm(bill.LastReport!.Number));
+        Assert.Equal(12, confirmed.State.Find(Trees)!.ConfirmedOutcome()!.Votes.Length);
         Do(marked, Mayor, Mark(12, Ballot.Aye)).When(Roll(MomentKind.Passed, 8, 4), Mayor).ThenRefused(HearingRefusals.ResultIsIn);
     }
 

@@ -13,7 +13,7 @@ public sealed class StaffHearingTests
     private static readonly HearingId Id = new("CX15-2025-03-11");
     private static readonly BillId Trees = SomeBills.Number.Id;
     private static readonly Actor Staff = By.Person("staff", Duty.Staff);
-    private static readonly SeenBill Set = new(Trees, null, HearingStatus.Set, null);
+    private static readonly BillListing Set = new(Trees, null, HearingStatus.Set, null);
     private static readonly Arrangement AtEight = Arrangement.None with { Time = "8 a.m." };
 
     private static readonly FakeHearing Blank = new FakeHearing(Id.Stream)
@@ -64,7 +64,7 @@ public sealed class StaffHearingTests
         var after = Do(saved, arrange with { Replaces = "Time: 8 a.m." }, video with { Replaces = "https://video.example/1" },
             postpone with { Replaces = "AB 9001: to be heard" }).State;
         Assert.Equal(["Room: Room 126", video.Address, "AB 9001: postponed"],
-            [after.StaffArrangement!.InWords(), after.Video, after.StaffEntryOn(Trees)]);
+            [after.StaffArrangement!.InWords(), after.Video, after.DescribeStaffStatus(Trees)]);
     }
 
     [Fact]

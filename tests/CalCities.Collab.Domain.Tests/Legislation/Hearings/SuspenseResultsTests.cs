@@ -21,7 +21,7 @@ public sealed class SuspenseResultsTests
     {
         var bill = Listed.When(Marks(new SuspenseMark(Trees, result, 0)), Staff).After.State.Find(Trees)!;
 
-        Assert.Equal((words, true, result), (bill.LastReport!.Moment.InWords(), bill.IsDone, SuspenseResults.Confirmed(bill)));
+        Assert.Equal((words, true, result), (bill.LastReport!.Moment.InWords(), bill.HasReportedResult, SuspenseResults.Confirmed(bill)));
     }
 
     [Fact]

@@ -179,7 +179,7 @@ public sealed class CommitteeSessionTests
         var hearing = Hearing(known);
         var roster = known.Lookup().Committees.Single();
         var members = HearingMembers.Of(new(hearing.Stream.Key), hearing.State, known.Lookup());
-        var majority = members is null ? "no majority" : Invariant($"needs {members.Needed}");
+        var majority = members is null ? "no majority" : Invariant($"needs {members.AyesToPass}");
         return Invariant($"{roster.Years}, {roster.Seats} seats, {majority}");
     }
 }

@@ -78,21 +78,21 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         File.Delete(folder["LOCATION_CODE_TBL"]);
         Hears((new("202520260ACR9003"), First));
         await Import();
-        Assert.Equal([HearingStatus.Set, HearingStatus.Set, HearingStatus.Set], (await View(First)).Bills.Select(bill => bill.Standing));
+        Assert.Equal([HearingStatus.Set, HearingStatus.Set, HearingStatus.Set], (await View(First)).Bills.Select(bill => bill.Status));
 
         File.WriteAllText(folder["LOCATION_CODE_TBL"], locations);
         Hears((Trees, Second));
         await Import();
 
         Assert.Equal([("AB 9001", HearingStatus.Moved, Second.Day), ("ACR 9003", HearingStatus.Gone, null), ("SB 9002", HearingStatus.Gone, (DateOnly?)null)],
-            (await View(First)).Bills.Select(bill => (bill.Number, bill.Standing, bill.MovedTo)));
-        Assert.Equal([HearingStatus.Set], (await View(Second)).Bills.Select(bill => bill.Standing));
-        Assert.Equal([HearingStatus.Set], (await View(Past)).Bills.Select(bill => bill.Standing));
+            (await View(First)).Bills.Select(bill => (bill.Number, bill.Status, bill.MovedTo)));
+        Assert.Equal([HearingStatus.Set], (await View(Second)).Bills.Select(bill => bill.Status));
+        Assert.Equal([HearingStatus.Set], (await View(Past)).Bills.Select(bill => bill.Status));
 
         // Listed again as it was before.
         Hears((Trees, First));
         await Import();
-        Assert.Equal(HearingStatus.Set, (await View(First)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Set, (await View(First)).Find(Trees)!.Status);
     }
 
     [SqliteFact]
@@ -103,8 +103,8 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Hears((Trees, Second));
         await Import();
 
-        Assert.Equal((HearingStatus.Moved, Second.Day), ((await View(First)).Find(Trees)!.Standing, (await View(First)).Find(Trees)!.MovedTo));
-        Assert.Equal(HearingStatus.Set, (await View(Second)).Find(Trees)!.Standing);
+        Assert.Equal((HearingStatus.Moved, Second.Day), ((await View(First)).Find(Trees)!.Status, (await View(First)).Find(Trees)!.MovedTo));
+        Assert.Equal(HearingStatus.Set, (await View(Second)).Find(Trees)!.Status);
     }
 
     /// <summary>As three Senate bills of February 2025 did, whose histories alone were left.</summary>
@@ -121,7 +121,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Hears((Trees, Second));
         await Import();
 
-        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Status);
     }
 
     /// <summary>The row of a bill that isn't heard is damaged, or counts no more.</summary>
@@ -137,7 +137,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Hears((Trees, Second));
         Assert.Equal(3, (await Import()).Bills);
 
-        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Status);
     }
 
     /// <summary>Each is new on the day that the other one left.</summary>
@@ -179,10 +179,10 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
             folder.Without("LOCATION_CODE_TBL", "COMMITTEE_HEARING_TBL");
         await Import();
 
-        Assert.Equal([HearingStatus.Cancelled, HearingStatus.Set], [(await View(next)).Find(Trees)!.Standing, (await View(later)).Find(Trees)!.Standing]);
+        Assert.Equal([HearingStatus.Cancelled, HearingStatus.Set], [(await View(next)).Find(Trees)!.Status, (await View(later)).Find(Trees)!.Status]);
         Reports("Re-referred to Com. on  L. GOV.", 2);   // the history comes whole with every change
         await Import();
-        Assert.Equal(HearingStatus.Set, (await View(later)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Set, (await View(later)).Find(Trees)!.Status);
         Assert.Equal(["In committee: Set, first hearing. Hearing canceled at the request of author."], await Told(follower));
     }
 
@@ -240,7 +240,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         {
             Assert.IsType<Outcome.Recorded>(await hub!.Dispatcher.Execute(Caller.InProcess(staff), hearing, new(Guid.NewGuid().ToString("N")), said));
             await hub.CaughtUp();
-            return Assert.Single((await Queries.Between(Today, Today)).Rows).Heard is not null;
+            return Assert.Single((await Queries.Between(Today, Today)).Rows).LastReportAt is not null;
         }
     }
 
@@ -272,7 +272,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         var result = await Import();
 
         Assert.Equal((null, 4, 2), (result.NotAnExtract, result.Bills, result.Refused));
-        Assert.Equal([HearingStatus.Set, HearingStatus.Set], (await View(First)).Bills.Select(bill => bill.Standing));
+        Assert.Equal([HearingStatus.Set, HearingStatus.Set], (await View(First)).Bills.Select(bill => bill.Status));
     }
 
     [SqliteFact]
@@ -287,7 +287,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         var formerly = new HearingId("CX15-2023-03-15");
         await File.WriteAllTextAsync(old["COMMITTEE_HEARING_TBL"], Row(new("202320240AB9001"), formerly) + "\n", Cancel);
         Assert.Equal(4, (await BillImport.Of(hub!.Services).Run(old.Path, cancel: Cancel)).New);
-        Assert.Equal(HearingStatus.Set, (await View(First)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Set, (await View(First)).Find(Trees)!.Status);
         Assert.Equal("AB 9001", Numbers(await View(formerly)));
 
         var before = await File.ReadAllTextAsync(folder["BILL_TBL"], Cancel);
@@ -297,7 +297,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         await File.WriteAllTextAsync(folder["BILL_TBL"], before, Cancel);
         Hears((Trees, First));
         Assert.True(await Import() is { Events: 0, IsOlder: true });
-        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Standing);
+        Assert.Equal(HearingStatus.Moved, (await View(First)).Find(Trees)!.Status);
     }
 
     [Fact]

@@ -196,7 +196,7 @@ public sealed class HearingTablesTests() : LaterExtractSteps("SQLite")
     private Task<HearingView> View(HearingId hearing) => View<HearingView, HearingEvent>(hearing.Stream);
 
     private async Task<IEnumerable<BillId>> SetFor(HearingId hearing) =>
-        (await View(hearing)).Bills.Where(bill => bill.Standing == HearingStatus.Set).Select(bill => bill.Bill);
+        (await View(hearing)).Bills.Where(bill => bill.Status == HearingStatus.Set).Select(bill => bill.Bill);
 
     private async Task<IEnumerable<HearingRow>> Hearings() =>
         (await Hub.Services.GetRequiredService<HearingQueries>().Between(new(2025, 1, 1), new(2026, 12, 31), Cancel)).Rows;

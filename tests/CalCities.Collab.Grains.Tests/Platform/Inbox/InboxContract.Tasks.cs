@@ -126,7 +126,7 @@ public abstract partial class InboxContract
         await Follow(oakland, "committee/CX15");
         await Task.WhenAll(Enumerable.Range(0, InboxQueries.MaxEventsInEntry + 1).Select(i => Post($"post-{i}")));
         var bills = Enumerable.Range(1, InboxQueries.PageSize + 1)
-            .Select(number => new SeenBill(new BillNumber("20252026", 0, "SB", number).Id, null, HearingStatus.Set, null));
+            .Select(number => new BillListing(new BillNumber("20252026", 0, "SB", number).Id, null, HearingStatus.Set, null));
         await Program(HearingId.Of("CX15", Today.AddDays(30)), new HearingCommand.Observe("Local Government", null, [.. bills]));
 
         var (first, second) = (await Queries.Of(oakland, Cancel), await Queries.Of(oakland, page: 2, Cancel));

@@ -60,10 +60,10 @@ public sealed class HearingStory
     /// <summary>A report, an undo or a confirmation. The hearing may refuse it.</summary>
     public HearingCommand NextInRoom(BillHeard heard)
     {
-        var standing = heard.Entries.RemoveAll(entry => entry.StruckBy is not null);
+        var standing = heard.Reports.RemoveAll(entry => entry.TakenBackBy is not null);
         if (standing.IsEmpty || random.Next(2) == 0)
             return new HearingCommand.Report(Bill, Reports[random.Next(Reports.Length)]);
-        var entry = standing[random.Next(standing.Length)].Entry;
+        var entry = standing[random.Next(standing.Length)].Number;
         return random.Next(3) == 0 ? new HearingCommand.Confirm(entry) : new HearingCommand.Strike(entry);
     }
 

@@ -466,7 +466,7 @@ public sealed partial class LetterPagesTests(GrainHost shared) : PagesOnAHub(sha
     private async Task Hear(params IEnumerable<BillId> bills)
     {
         var hearing = HearingId.Of("CX15", Today.AddDays(6));
-        await Do(hearing, new HearingCommand.Observe("Local Government", null, [.. bills.Select(bill => new SeenBill(bill, null, HearingStatus.Set, null))]));
+        await Do(hearing, new HearingCommand.Observe("Local Government", null, [.. bills.Select(bill => new BillListing(bill, null, HearingStatus.Set, null))]));
         Assert.IsType<Outcome.Recorded>(await Hub.Dispatcher.Execute(Caller.InProcess(staff), hearing, new("due"),
             (HearingCommand)new HearingCommand.Arrange(new("", "", "", California.At(Today.AddDays(1), new(17, 0)), false))));
         await Hub.CaughtUp();

@@ -70,7 +70,7 @@ public sealed class TallyTests : IAsyncLifetime
         await Do(room.Electors[4], room, new MeetingCommand.StepOut(room.Electors[4]));
 
         // The hub itself knows all of it: what isn't heard is held back, not late.
-        await using var page = await topics.Watch(room.Meeting, watcher, static _ => Task.CompletedTask, present: false, TestContext.Current.CancellationToken);
+        await using var page = await topics.Watch(room.Meeting, watcher, static _ => Task.CompletedTask, announcePresence: false, TestContext.Current.CancellationToken);
         Assert.True(await page.CatchUp(new Outcome.Recorded(opened + 6, 0), TestContext.Current.CancellationToken));
         Assert.Equal(hides ? opened : opened + 6, (await Versions(room, upTo: long.MaxValue)).Last().Version);
 

@@ -18,14 +18,14 @@ public sealed partial class FeedsTests
         await Do(staff, hearing, new HearingCommand.List(new(dropped, null, HearingStatus.Cancelled, null)));
         foreach (var bill in new[] { Trees, dropped })
             await Do(davis, FollowingId.Of(davis), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
-        var heard = await HearingEntry();
+        var heard = await HearingReport();
 
         await Do(davis, FollowingId.Of(davis), new FollowingCommand.Unfollow(SubjectId.Of(Trees.Stream)));
 
-        var canceled = await HearingEntry();
+        var canceled = await HearingReport();
         Assert.Equal(("CONFIRMED", "CANCELLED", true), (heard.Status, canceled.Status, canceled.Sequence > heard.Sequence));
 
-        async Task<Ical.Net.CalendarComponents.CalendarEvent> HearingEntry() => (await Calendar($"/feeds/{await Key()}/calendar.ics"))
+        async Task<Ical.Net.CalendarComponents.CalendarEvent> HearingReport() => (await Calendar($"/feeds/{await Key()}/calendar.ics"))
             .Events.Single(one => one.Uid!.StartsWith("hearing-", StringComparison.Ordinal));
     }
 }

@@ -26,11 +26,11 @@ public sealed class DiscussionModelTests
     [InlineData(100, true, 81, 140, "p101")]
     [InlineData(100, false, 241, 300, "p101")]
     [InlineData(300, true, 241, 300, null)]
-    public void Its_own_page_opens_at_the_first_unread_post(int read, bool isPage, int first, int last, string? marked)
+    public void Its_own_page_opens_at_the_first_unread_post(int read, bool isOnOwnPage, int first, int last, string? marked)
     {
         Write(300);
 
-        var model = new DiscussionModel(view, Me, Today, read == 0 ? Versions.None : Versions.UpTo(read + 1), isPage, 60);
+        var model = new DiscussionModel(view, Me, Today, read == 0 ? Versions.None : Versions.UpTo(read + 1), isOnOwnPage, 60);
 
         Assert.Equal(Enumerable.Range(first, last - first + 1), Numbers(model));
         Assert.Equal((marked, 300 - read), (model.RowState.FirstUnread?.Value, model.Unread.Left));
@@ -85,7 +85,7 @@ public sealed class DiscussionModelTests
         Assert.Equal("post-p2", Sent(Record(new ThreadEvent.Agreed(new("p2"), By))));
         Assert.Equal($"post-p4 New post by {By.DisplayName}", Sent(Write(1)));
         model.ChangeRow(view.Posts[0], RowAction.Hide);
-        Assert.Equal(("", "post-p1"), (Sent(view), Assert.Single(rows.DrawnByBlazor).Anchor));
+        Assert.Equal(("", "post-p1"), (Sent(view), Assert.Single(rows.BlazorRows).Anchor));
         model.CloseForm();
         Assert.Equal("post-p1", Sent(view));
         model.SetFilter(new(PostKind.MostAgreed, ""));
@@ -119,7 +119,7 @@ public sealed class DiscussionModelTests
 
     private static IEnumerable<int> Numbers(DiscussionModel model) => model.Posts.All.Select(shared => shared.Post.Number);
 
-    private DiscussionModel Open(int posts) => new(Write(posts), Me, Today, Versions.None, isPage: true, PostWindow.AtFirst);
+    private DiscussionModel Open(int posts) => new(Write(posts), Me, Today, Versions.None, isOnOwnPage: true, PostWindow.MaxInitialPosts);
 
     private ThreadView Write(int posts, string author = "other", Stance stance = Stance.None)
     {

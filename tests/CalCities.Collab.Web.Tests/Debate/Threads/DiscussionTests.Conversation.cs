@@ -81,7 +81,7 @@ public sealed partial class DiscussionTests
         Assert.Equal(new("follower", "Follower") { CannotRead = true }, Assert.Single(await box.Instance.Suggest("Foll")));
         var question = (await box.Post("Hello @Follower")).Refusal;
         Assert.StartsWith("“@Follower” won’t be told", question, StringComparison.Ordinal);
-        Assert.Null((await box.Post("Hello @Follower", WritingBox.Written with { Asked = question })).Refusal);
+        Assert.Null((await box.Post("Hello @Follower", WritingBox.Written with { ConfirmedWarning = question })).Refusal);
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed partial class DiscussionTests
     {
         var answer = await (await Box(member)).Post("Ask @Follower", Written with { Mentions = ["follower"] });
 
-        Assert.Equal(new(ThreadRefusals.MentionCannotRead.Sentence, "key1"), answer);
+        Assert.Equal(new(PostResult.Refused, ThreadRefusals.MentionCannotRead.Sentence, "key1"), answer);
         Assert.Equal("Ask @Follower", (await Desk(member).Draft(Bins.Value))!.Text);
     }
 
@@ -45,7 +45,8 @@ public sealed partial class DiscussionTests
         Assert.Null((await box.Post("Once")).Refusal);
         box = reloads ? await Box(member) : box;
 
-        Assert.Equal(("Once", ""), (await box.Instance.TextPostedUnder("key1"), await box.Instance.TextPostedUnder("key2")));
+        Assert.Equal(new PostLookup(IsStillSending: false, "Once"), await box.Instance.LookUpPost("key1"));
+        Assert.Equal(new PostLookup(IsStillSending: false, PostedText: null), await box.Instance.LookUpPost("key2"));
         Assert.Null((await box.Post("Once")).Refusal);
         var other = await box.Post("Something else");
         Assert.Equal("Your earlier text was already posted. If this is something new, send it again.", other.Refusal);
@@ -60,8 +61,18 @@ public sealed partial class DiscussionTests
         var first = await box.Post("Ask @Nobody");
         var second = await box.Post("Tell @Nobody", Written with { Key = "key2" });
 
-        Assert.Equal((true, true), (first.IsWarning, second.IsWarning));
-        Assert.Null((await box.Post("Ask @Nobody", Written with { Asked = first.Refusal })).Refusal);
+        Assert.Equal((PostResult.Warned, PostResult.Warned), (first.Result, second.Result));
+        Assert.Null((await box.Post("Ask @Nobody", Written with { ConfirmedWarning = first.Refusal })).Refusal);
+    }
+
+    [Fact]
+    public async Task A_typed_name_is_asked_about_although_it_begins_like_a_picked_one()
+    {
+        var box = await Box(member);
+
+        var answer = await box.Post("@Mayor, Davis and @Mayor, Davison", Written with { Mentions = [chair.Value] });
+
+        Assert.StartsWith("“@Mayor, Davison” won’t be told", answer.Refusal, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,7 +88,7 @@ public sealed partial class DiscussionTests
         var question = (await box.Post("From this tab.", Written with { Replaces = 0 })).Refusal;
 
         Assert.Contains("Its version 2 is shown above.", question, StringComparison.Ordinal);
-        Assert.Null((await box.Post("From this tab.", Written with { Replaces = 0, Asked = question })).Refusal);
+        Assert.Null((await box.Post("From this tab.", Written with { Replaces = 0, ConfirmedWarning = question })).Refusal);
         await Reads(page, ".posts .words", "From this tab.");
     }
 
@@ -89,7 +100,7 @@ public sealed partial class DiscussionTests
         var answer = await box.Post("Between us", audience: "hced GroupOnly");
 
         Assert.Contains("readers have changed", answer.Refusal, StringComparison.Ordinal);
-        Assert.Equal("", await box.Instance.TextPostedUnder("key1"));
+        Assert.Equal(new PostLookup(IsStillSending: false, PostedText: null), await box.Instance.LookUpPost("key1"));
     }
 
     [Fact]

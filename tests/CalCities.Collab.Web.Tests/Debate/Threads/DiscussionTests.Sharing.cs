@@ -17,20 +17,21 @@ public sealed partial class DiscussionTests
         await Ready(page);
         // The names of who is here arrive after the posts, and redraw the header.
         await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis", page.Find(".here").GetAttribute("title")));
-        var (composer, header) = (page.FindComponent<Composer>(), page.FindComponent<Unchanged>());
-        var aroundFollow = header.FindComponent<Unchanged>().Instance;
+        var (composer, header) = (page.FindComponent<Composer>(), page.FindComponent<Layouts.DiscussionTitleBar>());
+        var aroundFilters = header.FindComponent<Unchanged>().Instance;
+        var facts = header.FindComponent<Layouts.DiscussionFacts>();
         // Between two renderings: during one, the page shows it before its parts have counted it.
         Task<int> Renderings() => page.InvokeAsync(() => composer.RenderCount);
-        var (before, follow, headed) = (await Renderings(), aroundFollow.ChildContent, header.Instance.ChildContent);
+        var (before, filters, shownInHeader) = (await Renderings(), aroundFilters.ChildContent, facts.Instance.Shown);
 
         await Do(chair, new ThreadCommand.Agree(new("p12")));
         await page.WaitForAssertionAsync(() => Assert.Equal("Agree 1", Words(page.Find("#post-p12 [data-key=agree]"))));
-        Assert.Same(headed, header.Instance.ChildContent);
+        Assert.Same(shownInHeader, facts.Instance.Shown);
         await Say(member, "p26", "Post 26");
         await page.WaitForAssertionAsync(() => Assert.Equal(Numbers(1, 26), Shown(page)));
 
         Assert.Equal(before, await Renderings());
-        Assert.Same(follow, aroundFollow.ChildContent);
+        Assert.Same(filters, aroundFilters.ChildContent);
     }
 
     [Fact]

@@ -261,7 +261,8 @@ public sealed partial class DiscussionTests(GrainHost hub) : BunitContext, IClas
     {
         await Show(chair);
         Assert.True(topics.Count > 0);
-        var thread = topics.Open(Bins, member, step => { step(); return Task.CompletedTask; }, present: false, CancellationToken.None);
+        var thread = topics.Open(
+            Bins, member, step => { step(); return Task.CompletedTask; }, announcePresence: false, CancellationToken.None);
         await using var watch = await thread;
         await DisposeComponentsAsync();
         await Until(() => watch.Presence.IsEmpty);

@@ -92,7 +92,7 @@ public sealed class OneStatusTests
         foreach (var bill in bills)
             await host.Do(bill.Number.Id, new BillCommand.Observe(bill));
         await host.Do(hearing,
-            new HearingCommand.Observe("Local Government", [], [.. ids.Select(id => new SeenBill(id, null, default, null))]));
+            new HearingCommand.Observe("Local Government", [], [.. ids.Select(id => new BillListing(id, null, default, null))]));
         foreach (var id in ids)
         {
             await AsStaff(PositionId.Of(id), new PositionCommand.TakeUnderPolicy(new(Position.Watch, "", ""), "p. 1"));

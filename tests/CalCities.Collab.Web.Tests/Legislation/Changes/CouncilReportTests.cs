@@ -49,7 +49,7 @@ public sealed class CouncilReportTests(WholeHost shared) : IClassFixture<WholeHo
         }
 
         await Host.Do(HearingId.Of("CX15", today.AddDays(1)), new HearingCommand.Observe(
-            "Local Government", [new("9 a.m.", "Room 1", "")], [new SeenBill(amended, 1, HearingStatus.Set, null)]));
+            "Local Government", [new("9 a.m.", "Room 1", "")], [new BillListing(amended, 1, HearingStatus.Set, null)]));
         await By(analyst, list, new BillListCommand.Rename("Priorities"));
         using var browser = await Host.Browser(analyst);
 

@@ -63,7 +63,8 @@ public abstract class HearingMailSteps : IAsyncLifetime
     }
 
     protected Task List(HearingId hearing, string name, string time, params IEnumerable<BillId> bills) => Host.Do(hearing,
-        new HearingCommand.Observe(name, [new(time, "Room 447", "")], [.. bills.Select(bill => new SeenBill(bill, null, default, null))]));
+        new HearingCommand.Observe(name, [new(time, "Room 447", "")],
+            [.. bills.Select(bill => new BillListing(bill, null, default, null))]));
 
     protected Task Follow(MemberId member, BillId bill) =>
         Do(member, FollowingId.Of(member), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));

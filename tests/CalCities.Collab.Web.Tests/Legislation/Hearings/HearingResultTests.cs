@@ -217,7 +217,7 @@ public sealed class HearingResultTests : HearingMailSteps
         using var davis = await Host.Browser((await OnCall(Position.Watch)).Mayor);
         var last = Assert.Single((await View()).Bills, bill => bill.LastReport is not null).LastReport!;
 
-        await Do(Staff, Hearing, new HearingCommand.Strike(last.Entry));
+        await Do(Staff, Hearing, new HearingCommand.Strike(last.Number));
 
         var announced = (await davis.Read(Page)).QuerySelectorAll("[data-says]").Select(part => part.GetAttribute("data-says"));
         Assert.Equal($"AB 9001: taken back: {HearingWords.Of(last.Moment)}.", string.Concat(announced));

@@ -11,7 +11,7 @@ public sealed class MyNoteTests : PagesOnAHub
     public async Task The_form_keeps_the_focus_until_the_page_has_read_the_saved_note()
     {
         var mayor = new Byline("Mayor", "Davis", null, Duty.None);
-        var entry = new HearingEntry(1, new(MomentKind.ItemUp, null, null, ""), TestClock.Now, null, mayor, false, null);
+        var entry = new HearingReport(1, new(MomentKind.ItemUp, null, null, ""), TestClock.Now, null, mayor, false, null);
         TaskCompletionSource reading = new(), read = new();
         var note = Render<MyNote>(given => given
             .Add(one => one.Hearing, HearingId.Of("CX15", California.Day(TestClock.Now)))
@@ -41,7 +41,7 @@ public sealed class MyNoteTests : PagesOnAHub
     public async Task A_note_from_another_tab_is_shown_before_it_is_replaced()
     {
         var mayor = new Byline("Mayor", "Davis", null, Duty.None);
-        var entry = new HearingEntry(1, new(MomentKind.ItemUp, null, null, ""), TestClock.Now, null, mayor, false, null);
+        var entry = new HearingReport(1, new(MomentKind.ItemUp, null, null, ""), TestClock.Now, null, mayor, false, null);
         await Save("From the first tab");
 
         var second = await Save("From the second tab");

@@ -19,7 +19,8 @@ public sealed class WatchingTests(WholeHost host) : IClassFixture<WholeHost>
     {
         var (mayor, staff) = (await host.Join("mayor", "Mayor", "Davis"), await host.Join("staff", "Legislative staff", null, Duty.Staff));
         await host.Do(Mine, new BillCommand.Observe(SomeBills.Observed));
-        SeenBill[] file = [.. new[] { First, Second, Mine }.Select((bill, at) => new SeenBill(bill, at + 1, HearingStatus.Set, null))];
+        BillListing[] file =
+            [.. new[] { First, Second, Mine }.Select((bill, at) => new BillListing(bill, at + 1, HearingStatus.Set, null))];
         await host.Do(Today, new HearingCommand.Observe("Local Government", [new("", "Room 447", "")], [.. file]));
         await Do(mayor, FollowingId.Of(mayor), new FollowingCommand.Follow(SubjectId.Of(Mine.Stream)));
         await Report(mayor, First, MomentKind.ItemUp);

@@ -134,7 +134,7 @@ public sealed class CaucusPageTests : PagesOnAHub
         {
             var box = Render<Composer>(with => with.AddCascadingValue(Session(writer))
                 .Add(one => one.Thread, new ThreadId("ours")).Add(one => one.Group, latino).Add(one => one.Readers, Readers.GroupOnly)
-                .Add(one => one.Me, writer).Add(one => one.Writing, () => { }));
+                .Add(one => one.Me, writer).Add(one => one.Typing, () => { }));
             return [.. (await box.InvokeAsync(() => box.Instance.Suggest("ma"))).Select(person => person.Id)];
         }
     }

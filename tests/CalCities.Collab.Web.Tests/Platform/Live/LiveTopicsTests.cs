@@ -275,8 +275,9 @@ public sealed class LiveTopicsTests
         var stranger = log.Join("rt-member-01", new Seat(new GroupId("rt"), Role.Member));
         log.Of<ThreadEvent>(Wildfire.Stream).Append(stranger, Opened(Readers.GroupOnly));
 
-        var secret = await log.Topics.Watch(Wildfire, stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
-        var absent = await log.Topics.Watch(new ThreadId("none"), stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
+        var secret = await log.Topics.Watch(Wildfire, stranger, new Steps().Take, announcePresence: true,
+            TestContext.Current.CancellationToken);
+        var absent = await log.Topics.Watch(new ThreadId("none"), stranger, new Steps().Take, announcePresence: true, TestContext.Current.CancellationToken);
         secret.Signal(PresenceSignal.Writing);
 
         Assert.Equal((absent.View, absent.Version, absent.State, absent.Presence), (secret.View, secret.Version, secret.State, secret.Presence));
@@ -298,7 +299,7 @@ public sealed class LiveTopicsTests
     {
         var (chair, vice, group) = (log.Join("eq-chair"), log.Join("eq-vice-chair"), Founded());
         var mine = await Watch(chair);
-        var hers = await Watch(vice, present: true);
+        var hers = await Watch(vice, announcePresence: true);
 
         hers.Signal(PresenceSignal.Writing);
         hers.Signal(PresenceSignal.Writing); // within two seconds: not passed on
@@ -361,8 +362,8 @@ public sealed class LiveTopicsTests
     private static ThreadEvent.Opened Opened(Readers readers) =>
         new(new Byline("Mayor", "Davis", null, Duty.None), Eq, "Environmental Quality", null, null, "Wildfire", readers);
 
-    private Task<Watch<GroupView>> Watch(MemberId member, Steps? steps = null, bool present = false) =>
-        log.Topics.Watch(Eq, member, (steps ?? new Steps()).Take, present, TestContext.Current.CancellationToken);
+    private Task<Watch<GroupView>> Watch(MemberId member, Steps? steps = null, bool announcePresence = false) =>
+        log.Topics.Watch(Eq, member, (steps ?? new Steps()).Take, announcePresence, TestContext.Current.CancellationToken);
 
     private Task<Watch<GroupView>> Watch(MemberId member, Func<Action, Task> step) =>
         log.Topics.Watch(Eq, member, step, cancel: TestContext.Current.CancellationToken);

@@ -129,5 +129,5 @@ public sealed class ReadTests
     private Task<Seen<ThreadView>> ReadThread(ThreadId thread, Viewer? viewer) => log.Topics.Read(thread, viewer, Cancel);
 
     private Task<StreamWatch<GroupVisibility, GroupView, GroupEvent>> Page() =>
-        log.Topics.Open(Eq, log.Join("reader"), _ => Task.CompletedTask, present: false, Cancel);
+        log.Topics.Open(Eq, log.Join("reader"), _ => Task.CompletedTask, announcePresence: false, Cancel);
 }

@@ -108,7 +108,7 @@ public sealed class RealHostTests(PostgresFixture postgres, RealHostTests.WithLi
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
 
-        var hers = await live.Watch(Wildfire, vice, Take, present: true, Cancel);
+        var hers = await live.Watch(Wildfire, vice, Take, announcePresence: true, Cancel);
         hers.Signal(PresenceSignal.Writing);
         await Until(() => mine.Presence.ToHashSet().SetEquals([new(vice, PresenceSignal.Here), new(vice, PresenceSignal.Writing)]));
 

@@ -85,7 +85,7 @@ internal static class ProposalRules
             return ProposalRefusals.WordingChanged;
         if (before?.Version == c.Version && before.Answer == answer)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, [proposal.Proposer]) is { } held)
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [proposal.Proposer]) is { } held)
             return held;
         return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer) { IsByEmail = c.IsByEmail };
     }
@@ -130,7 +130,7 @@ internal static class ProposalRules
     public static GroupFact? GroupOf(ThreadBook book, DecisionContext context) => context.GetFact<GroupFact>(book.About.Group.Stream);
 
     private static Refusal? ValidateSource(Entry? post, DecisionContext context) =>
-        OverviewRules.Unreadable(post) ?? ThreadDecider.ValidateNotAnsweringColleague(context, [post!.Author]);
+        OverviewRules.Unreadable(post) ?? ThreadDecider.ValidateNotAddressingOwnCouncil(context, [post!.Author]);
 
     private static bool IsShown(ThreadBook book, Proposal proposal) =>
         proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden)

@@ -49,7 +49,7 @@ internal static class StrawPollRules
         ImmutableArray<MemberId> answered = poll.Kind == PollKind.Conditions
             ? [.. picks.Except(asked.PicksOf(by.Member)).Select(pick => asked.Authors[pick].Member)]
             : [asked.Asker];
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, answered) is { } held)
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, answered) is { } held)
             return held;
         return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.BylineOf(book, by), picks) { IsByEmail = c.IsByEmail };
     }

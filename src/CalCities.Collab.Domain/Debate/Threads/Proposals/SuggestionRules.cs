@@ -24,7 +24,7 @@ internal static class SuggestionRules
             return ProposalRefusals.TooManySuggestions;
         if (ProposalRules.OutOfOrder(book, words, context) is { } outOfOrder)
             return outOfOrder;
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, [proposal.Proposer]) is { } refusal)
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [proposal.Proposer]) is { } refusal)
             return refusal;
         var number = proposal.Suggestions.Length + 1;
         return new ThreadEvent.ChangeSuggested(c.Proposal, number, c.Version, ThreadDecider.BylineOf(book, by), words, reason);
@@ -43,7 +43,7 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (proposal.With(suggestion) is not { } words)
             return ProposalRefusals.SuggestionOutdated;
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, [suggestion.Author]) is { } held)
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [suggestion.Author]) is { } held)
             return held;
         return new ThreadEvent.ChangeAccepted(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by), words);
     }
@@ -60,7 +60,7 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (suggestion.State == SuggestionState.Declined)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.ValidateNotAnsweringColleague(context, [suggestion.Author]) is { } held)
+        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [suggestion.Author]) is { } held)
             return held;
         return new ThreadEvent.ChangeDeclined(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by));
     }

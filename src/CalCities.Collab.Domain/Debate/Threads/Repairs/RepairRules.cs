@@ -107,7 +107,7 @@ internal static class RepairRules
     /// <summary>Even where all members read, the new group's chairs and clerk would get what was taken down.</summary>
     private static bool WouldWiden(ThreadBook book, MemberId mover)
     {
-        if (book.Writers.All(writer => writer == mover.Value))
+        if (book.Participants.All(writer => writer == mover.Value))
             return false;
         return book.About.Readers != Readers.AllMembers || book.Proposals.Any(motion => motion.WithdrawnBy is not null)
             || book.Posts.Values.Any(post => post.State != PostState.Standing || post.Attachments.Length < post.AttachmentsEver.Length);

@@ -11,12 +11,12 @@ public sealed partial record ThreadView
     /// <summary>The files that each waiting request names, for a second person who may not read the hidden post.</summary>
     private ImmutableDictionary<int, ImmutableArray<Attachment>> RequestedFiles { get; init; } = [];
 
-    /// <summary>The posts with their words, once the view is cut for a reader.</summary>
-    private ImmutableList<PostView>? BeforeCut { get; init; }
+    /// <summary>The posts with their words, once the view is redacted for a reader.</summary>
+    private ImmutableList<PostView>? UnredactedPosts { get; init; }
 
     /// <summary>Finds the words of removed posts in an email, without showing them.</summary>
     public RemovedWording RemovedWording() => new(
-        from post in (BeforeCut ?? Posts).Where(one => one.State != PostState.Standing).Concat(BeforeWithholding.Values)
+        from post in (UnredactedPosts ?? Posts).Where(one => one.State != PostState.Standing).Concat(BeforeWithholding.Values)
         from revision in post.Revisions
         select revision.Body,
         from post in Posts where post is { State: PostState.Standing, Text: not null } select post.Text!.Body);
@@ -60,16 +60,16 @@ public sealed partial record ThreadView
                 return view.WithHolds(Withholding.RequestOn(id)!.Files) with { RequestedFiles = RequestedFiles.Remove(e.Request) };
             case ThreadEvent.TextWithheld:
                 view = view with { BeforeWithholding = BeforeWithholding.Add(id, post) };
-                return view.With(id, _ => post with { Withheld = state.TextOf(id), Revisions = [], Quote = null, Passage = null });
+                return view.WithPost(id, _ => post with { Withheld = state.TextOf(id), Revisions = [], Quote = null, Passage = null });
             case ThreadEvent.TextReleased:
                 var was = BeforeWithholding[id];
                 view = view with { BeforeWithholding = BeforeWithholding.Remove(id) };
                 var released = post with { Withheld = null, Revisions = was.Revisions, Quote = was.Quote, Passage = was.Passage };
-                return view.With(id, _ => released);
+                return view.WithPost(id, _ => released);
             default:
                 var hash = ((ThreadEvent.FileErased)recorded.Event).Hash;
                 var requested = RequestedFiles.ToImmutableDictionary(one => one.Key, one => state.WithoutErasedNames(one.Value));
-                return (view with { RequestedFiles = requested }).With(id, _ => post with
+                return (view with { RequestedFiles = requested }).WithPost(id, _ => post with
                 {
                     Attachments = state.WithoutErasedNames(post.Attachments),
                     ErasedAttachments = post.ErasedAttachments.SetItem(hash, state.Files[hash]),
@@ -82,6 +82,6 @@ public sealed partial record ThreadView
     {
         ImmutableArray<string> held = [.. Withholding.Requests.SelectMany(request => request.Files)];
         return Posts.Where(post => post.Attachments.Any(file => changed.Contains(file.Hash, StringComparer.Ordinal)))
-            .Aggregate(this, (view, post) => view.With(post.Id, one => one with { HeldAttachments = held }));
+            .Aggregate(this, (view, post) => view.WithPost(post.Id, one => one with { HeldAttachments = held }));
     }
 }

@@ -57,7 +57,7 @@ internal static class FloorDecider
         MeetingCommand.AnswerNomination c => NominationRules.Answer(context, c),
         MeetingCommand.CloseNominations => NominationRules.Close(context),
         MeetingCommand.PutCandidate c => NominationRules.Put(context, c),
-        MeetingCommand.HandOverOffices => Takeover.HandOver(context),
+        MeetingCommand.HandOverOffices => OfficerHandover.HandOver(context),
         MeetingCommand.RaisePoint c => PointOfOrderRules.RaisePoint(context, c),
         MeetingCommand.RuleOnPoint c => PointOfOrderRules.RuleOnPoint(context, c),
         MeetingCommand.RuleInOrder c => PointOfOrderRules.RuleInOrder(context, c),

@@ -6,9 +6,9 @@ namespace CalCities.Collab.Hearings;
 public static class Outcomes
 {
     /// <summary>The Legislature's record outranks the room wherever it says what became of the bill. Null without any result.</summary>
-    public static HearingOutcome? Of(IEnumerable<HearingEntry> reports, OfficialRecord? record)
+    public static HearingOutcome? Of(IEnumerable<HearingReport> reports, OfficialRecord? record)
     {
-        var standing = reports.Where(entry => entry.StruckBy is null).ToList();
+        var standing = reports.Where(entry => entry.TakenBackBy is null).ToList();
         var (room, official) = (OfRoom(standing), record is null ? null : OfRecord(record));
         if (room is null || official is null)
             return official ?? room;
@@ -38,12 +38,12 @@ public static class Outcomes
         return knowsMore && room.IsSettled() && !official.Contradicts(room) ? room with { MayReturn = official.MayReturn } : official;
     }
 
-    private static HearingOutcome? OfRoom(List<HearingEntry> reports)
+    private static HearingOutcome? OfRoom(List<HearingReport> reports)
     {
-        if (reports.FindLast(entry => BillHeard.Ends(entry.Moment.Kind)) is not { Moment: var moment } result)
+        if (reports.FindLast(entry => BillHeard.IsResult(entry.Moment.Kind)) is not { Moment: var moment } result)
             return null;
         var hasFailed = moment.Kind == MomentKind.Failed;
-        var granted = reports.Find(one => hasFailed && one.Entry > result.Entry && one.Moment.Kind == MomentKind.ReconsiderationGranted);
+        var granted = reports.Find(one => hasFailed && one.Number > result.Number && one.Moment.Kind == MomentKind.ReconsiderationGranted);
         var certainty = result.IsConfirmed && granted is not { IsConfirmed: false } ? Certainty.Confirmed : Certainty.Reported;
         return new(KindOf(moment.Kind), certainty, moment.Ayes, moment.Noes)
         {

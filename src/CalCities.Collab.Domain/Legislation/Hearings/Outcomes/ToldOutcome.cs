@@ -12,7 +12,7 @@ public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsU
     /// <summary>It keeps its version unless there is something to tell. A source that only confirms the result is no news.</summary>
     internal static ToldOutcome? After(BillHeard bill, long version)
     {
-        var (told, now) = (bill.LastNotified?.Outcome, bill.Settled());
+        var (told, now) = (bill.LastNotified?.Outcome, bill.ConfirmedOutcome());
         if (told is null || now is null)
             return told is null && now is null ? bill.LastNotified : Next(wrong: told ?? bill.LastNotified?.Wrong);
         if (now.Contradicts(told))
@@ -37,7 +37,8 @@ public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsU
         var earlier = now.Certainty == Certainty.Official
             ? bill.Record!.RollCalls.Where(call => call != now.Roll)
                 .Select(call => Outcomes.Of([], bill.Record with { RollCalls = [call], History = null }))
-            : bill.Entries.Where(entry => entry is { IsConfirmed: true, StruckBy: null } && BillHeard.Ends(entry.Moment.Kind)).SkipLast(1)
+            : bill.Reports
+                .Where(entry => entry is { IsConfirmed: true, TakenBackBy: null } && BillHeard.IsResult(entry.Moment.Kind)).SkipLast(1)
                 .Select(entry => Outcomes.Of([entry], null));
         return earlier.Any(step => !step!.Contradicts(told with { MayReturn = false }));
     }

@@ -16,7 +16,7 @@ public sealed record HearingMember(LegislatorId? Legislator, string Name, Commit
 /// <summary>Who votes at a hearing, as the roll is called: chair, vice chair, then by name. Seats includes vacant ones.</summary>
 public sealed record HearingMembers(ImmutableArray<HearingMember> All, int Seats)
 {
-    public int Needed => Outcomes.Majority(Seats);
+    public int AyesToPass => Outcomes.Majority(Seats);
 
     /// <summary>Null unless the hearing has a <see cref="RosterOf"/> that is confirmed for the session of its bills.</summary>
     public static HearingMembers? Of(HearingId hearing, HearingView view, Legislature legislature)
@@ -47,6 +47,6 @@ public sealed record HearingMembers(ImmutableArray<HearingMember> All, int Seats
     }
 
     /// <summary>A vote for each member. Whoever has none among these didn't vote.</summary>
-    public ImmutableArray<MemberVote> Roll(ImmutableArray<MemberVote> cast) =>
+    public ImmutableArray<MemberVote> EveryonesVote(ImmutableArray<MemberVote> cast) =>
         [.. All.Select(member => new MemberVote(member.Legislator, member.Name, member.BallotIn(cast)))];
 }

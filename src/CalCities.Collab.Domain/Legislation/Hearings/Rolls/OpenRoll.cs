@@ -9,7 +9,7 @@ public sealed record OpenRoll(int Ayes, int Noes, ImmutableArray<MemberVote> Vot
     /// <summary>Null before the roll opens and once there is a result.</summary>
     public static OpenRoll? Of(BillHeard bill)
     {
-        if (bill.IsDone || bill.IsOfficial)
+        if (bill.HasReportedResult || bill.HasOfficialResult)
             return null;
         var reports = Reports(bill);
         if (reports.Count == 0)
@@ -35,11 +35,11 @@ public sealed record OpenRoll(int Ayes, int Noes, ImmutableArray<MemberVote> Vot
     }
 
     /// <summary>The reports of the bill's latest roll, without those that were taken back.</summary>
-    internal static List<HearingEntry> Reports(BillHeard bill) =>
+    internal static List<HearingReport> Reports(BillHeard bill) =>
     [
-        .. from entry in bill.Entries
-           where entry is { StruckBy: null, Moment.Kind: MomentKind.RollOpened or MomentKind.VotesSoFar or MomentKind.OnCall }
-           where entry.Entry > bill.Round
+        .. from entry in bill.Reports
+           where entry is { TakenBackBy: null, Moment.Kind: MomentKind.RollOpened or MomentKind.VotesSoFar or MomentKind.OnCall }
+           where entry.Number > bill.Round
            select entry,
     ];
 }

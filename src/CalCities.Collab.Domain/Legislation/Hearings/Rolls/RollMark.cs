@@ -10,13 +10,13 @@ public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
         [.. bill.Marks.Where(mark => mark.Round == bill.Round).Select(mark => mark.Vote)];
 
     /// <summary>
-    /// Removes a roll's votes when its only remaining report is struck (taken back). Only staff can remove the votes that
-    /// staff entered.
+    /// Called after a report was struck (taken back). If nothing else is reported of the roll call, its votes are removed too.
+    /// Only staff can remove the votes that staff entered.
     /// </summary>
-    internal static BillHeard AfterStrike(BillHeard bill, Byline by)
+    internal static BillHeard WithoutVotesOfStruckRoll(BillHeard bill, Byline by)
     {
-        var keepsVotes = bill.IsDone || OpenRoll.Reports(bill).Count > 0;
-        if (keepsVotes)
+        var isRollStillReported = OpenRoll.Reports(bill).Count > 0;
+        if (bill.HasReportedResult || isRollStillReported)
             return bill;
 
         var isStruckByStaff = by.Duty == Duty.Staff;

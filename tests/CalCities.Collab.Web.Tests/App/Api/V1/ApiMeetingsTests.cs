@@ -132,7 +132,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
         await connection.StartAsync(Cancel);
         var answer = await connection.InvokeAsync<ExecuteAnswer>("Execute", "meeting/june", "by-hub", Kinds.OfTheHub.NameOf(ballot), JsonSerializer.Deserialize<JsonElement>(Kinds.Write(ballot)), Cancel);
         Assert.Equal(KernelRefusals.NotByToken.Code, answer.Code);
-        Assert.All(typeof(MeetingCommand).GetNestedTypes().Select(type => KindAttribute.Of(type)!), kind => Assert.False(RightsTable.OfTheDomain.IsForTokens(kind), kind));
+        Assert.All(typeof(MeetingCommand).GetNestedTypes().Select(type => KindAttribute.Of(type)!), kind => Assert.False(RightsTable.OfTheDomain.TokensMaySend(kind), kind));
 
         await Do(ana, ballot);   // herself, she may
     }

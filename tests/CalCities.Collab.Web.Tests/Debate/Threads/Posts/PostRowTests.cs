@@ -83,7 +83,7 @@ public sealed class PostRowTests : BunitContext
 
     private static ActorName Author => new(new("m"), null);
 
-    private static PostReader Reader(string who) => new(new(who), RowRights.Write, null, []);
+    private static ReaderRowState Reader(string who) => new(new(who), RowRights.Write, null, []);
 
     private IRenderedComponent<IComponent> Block(ThreadView view) =>
         Shown(SharedBlock.Of(view, 0, Alone.Today).Posts.Select(shared => shared.Html(Reader("reader").LookOf(shared))));

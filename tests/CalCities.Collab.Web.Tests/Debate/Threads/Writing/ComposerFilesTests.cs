@@ -179,7 +179,7 @@ public sealed class ComposerFilesTests(GrainHost shared) : PagesOnAHub(shared), 
     {
         var box = Render<Composer>(with => with
             .Add(one => one.Thread, new ThreadId("bins")).Add(one => one.Group, new GroupId("eq"))
-            .Add(one => one.Readers, Readers.GroupOnly).Add(one => one.Me, member).Add(one => one.Writing, () => { })
+            .Add(one => one.Readers, Readers.GroupOnly).Add(one => one.Me, member).Add(one => one.Typing, () => { })
             .Add(one => one.Send, Record));
         await box.WaitForAssertionAsync(() => Assert.False(box.Find("textarea").HasAttribute("disabled")), Patience);
         return box;

@@ -103,7 +103,7 @@ public sealed record Business
     /// <summary>Without all that ends with an item.</summary>
     internal Business Cleared() => this with { Motions = [], Leeway = Leeway.None, BeforeVote = null };
 
-    internal Business Ending(ItemEnding ending) => Up is { } up ? this with { Endings = Endings.SetItem(up.Item, ending) } : this;
+    internal Business WithItemEnded(ItemEnding ending) => Up is { } up ? this with { Endings = Endings.SetItem(up.Item, ending) } : this;
 
     internal Business WithoutTop() => this with { Motions = Motions[..^1] };
 

@@ -25,7 +25,7 @@ internal static class BusinessFold
             MeetingEvent.ItemCalled e => CorrectionFold.Called(before, ItemFold.Called(before, plan, e.Item)),
             MeetingEvent.StageOpened e => ItemFold.StageOpened(business, e.Stage),
             MeetingEvent.ItemFinished { Ending: { } ending } e =>
-                ItemFold.Finished(before with { Business = business.Ending(ending) }, plan, e.Item),
+                ItemFold.Finished(before with { Business = business.WithItemEnded(ending) }, plan, e.Item),
             MeetingEvent.ItemFinished e => ItemFold.Finished(before, plan, e.Item),
             MeetingEvent.ItemPulled e => ItemFold.Pulled(before, plan, e.Item),
             MeetingEvent.Excepted e => ItemFold.Excepted(business, e),

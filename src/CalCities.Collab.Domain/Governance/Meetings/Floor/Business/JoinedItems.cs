@@ -20,7 +20,7 @@ public static class JoinedItems
                where item.Item != up.Item && plan.Posted.Contains(item.Item) && !session.Business.HasTakenUp(item.Item)
                where item.Text.Kind == ItemKind.Action || plan.Pulled.Contains(item.Item)
                where item.Text.Resolution is null && SortOf(item.Text) == SortOf(own)
-               where session.BallotMeasuresNeed is null || item.IsBallotMeasure() == plan.Find(up.Item)!.IsBallotMeasure()
+               where session.BallotMeasureThreshold is null || item.IsBallotMeasure() == plan.Find(up.Item)!.IsBallotMeasure()
                where !item.Text.ProposesPolicy() && !own.ProposesPolicy()
                select item;
 

@@ -8,6 +8,8 @@ public static class CredentialRules
     /// <summary>The subject under which an election is reported.</summary>
     internal const string Election = "Election";
 
+    internal static bool IsElectionResult(this MeetingEvent.Reported report) => report.Subject == Election;
+
     public static readonly Refusal OnlyTheDesk = new("OnlyTheDesk", "Only the chair and the clerk keep credentials. Ask at the desk.");
     public static readonly Refusal Frozen = new("CredentialsFrozen", "No vote changes hands while one is open. Wait for the close.");
     public static readonly Refusal ChangedHands = new("ChangedHands", "This vote has just changed hands. Look again.");

@@ -32,7 +32,7 @@ public static class BallotMeasureRule
         WasApplied(stored) ? Parliamentarian.RuleOf(session, session.Top!.Kind) : ForMotion(session, stored);
 
     private static Threshold? Stricter(Session session) =>
-        session.BallotMeasuresNeed is { } needed && !session.Rules.Main.AsksAtLeast(needed) ? needed : null;
+        session.BallotMeasureThreshold is { } needed && !session.Rules.Main.AsksAtLeast(needed) ? needed : null;
 
     private static VotingRule Applied(VotingRule rule, Threshold? needed) =>
         needed is null || rule.Threshold.AsksAtLeast(needed) ? rule : rule with { Threshold = needed, Tie = TieRule.Fails, Cite = Cite };

@@ -45,7 +45,7 @@ public static class ConsentItems
             return beginning;
         var changes = from item in context.Plan.Items
                       where LacksRecommendation(item) && MayLeaveCalendar(context.Meeting.ItsSession, item.Item)
-                      select new MeetingEvent.ItemChanged(OffCalendarIfLacking(item), DocketItemRules.ByTheHub);
+                      select new MeetingEvent.ItemChanged(OffCalendarIfLacking(item), DocketItemRules.HubByline);
         return Decision<MeetingEvent>.Accept([.. beginning.Events, .. changes]);
     }
 

@@ -14,7 +14,7 @@ internal static class DebatedMotionRules
             return Change(meeting, there, there.Text.Motions().Replace(there.MotionOf(motion.Source())!, motion));
         if (plan.Items.FirstOrDefault(item => MayJoin(meeting, item, text)) is { } onBill)
             return Change(meeting, onBill, onBill.Text.Motions().Add(motion));
-        var added = AgendaRules.Add(plan, text, source: null, DocketItemRules.ByTheHub, context);
+        var added = AgendaRules.Add(plan, text, source: null, DocketItemRules.HubByline, context);
         if (added.Refusal is not null || added.Events is not [MeetingEvent.ItemAdded e])
             return added;
         return e with { Item = e.Item with { IsForMotions = true } };
@@ -79,7 +79,7 @@ internal static class DebatedMotionRules
             Title = IsDraft(meeting, there) ? motions[0].Title : there.Text.Title,
             Proposed = motions.IsEmpty ? null : motions,
         };
-        return new MeetingEvent.ItemChanged(there with { Text = text }, DocketItemRules.ByTheHub);
+        return new MeetingEvent.ItemChanged(there with { Text = text }, DocketItemRules.HubByline);
     }
 
     private static bool MayJoin(Meeting meeting, AgendaItem item, ItemText text) =>

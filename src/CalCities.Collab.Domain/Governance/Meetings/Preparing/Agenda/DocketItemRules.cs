@@ -12,7 +12,7 @@ namespace CalCities.Collab.Meetings.Preparing;
 /// </summary>
 internal static class DocketItemRules
 {
-    public static readonly Byline ByTheHub = new("The hub", null, null, Duty.None);
+    public static readonly Byline HubByline = new("The hub", null, null, Duty.None);
 
     public static Decision<MeetingEvent> PlaceItem(Meeting meeting, MeetingCommand.AddItem c, DecisionContext context)
     {
@@ -24,7 +24,7 @@ internal static class DocketItemRules
             return DebatedMotionRules.Place(meeting, c.Item, motion, context);
         if (Placed(meeting, c.Source) is { } there)
             return Revise(meeting, there, c.Item);
-        var added = AgendaRules.Add(meeting.ItsPlan, FileRules.ForMembers(c.Item), c.Source, ByTheHub, context);
+        var added = AgendaRules.Add(meeting.ItsPlan, FileRules.ForMembers(c.Item), c.Source, HubByline, context);
         return DebatedMotionRules.Regrouped(meeting, added);
     }
 
@@ -50,7 +50,7 @@ internal static class DocketItemRules
             return new MeetingEvent.ItemRemoved(there.Item);
         var forMotions = first.AsItem(there.Text.Bill) with { Proposed = there.Text.Proposed, Files = there.Text.Files };
         return DebatedMotionRules.Regrouped(
-            meeting, new MeetingEvent.ItemChanged(there with { Text = forMotions, Source = null, IsForMotions = true }, ByTheHub));
+            meeting, new MeetingEvent.ItemChanged(there with { Text = forMotions, Source = null, IsForMotions = true }, HubByline));
     }
 
     /// <summary>An item that arrives after its meeting has ended goes to the docket.</summary>
@@ -111,7 +111,7 @@ internal static class DocketItemRules
         var revised = there with { Text = text };
         if (session is not null && ConsentItems.MayLeaveCalendar(session, there.Item))
             revised = ConsentItems.OffCalendarIfLacking(revised);
-        return new MeetingEvent.ItemChanged(revised, ByTheHub);
+        return new MeetingEvent.ItemChanged(revised, HubByline);
     }
 
     /// <summary>A resolution that no longer comes here leaves the agenda. Once the body has begun on it, it stays as it is.</summary>
@@ -122,7 +122,7 @@ internal static class DocketItemRules
         if (wasMoved || to.Resolution == there.Text.Resolution)
             return Decision<MeetingEvent>.Accept();
         if (to.Resolution is not null)
-            return new MeetingEvent.ItemChanged(there with { Text = there.Text with { Resolution = to.Resolution } }, ByTheHub);
+            return new MeetingEvent.ItemChanged(there with { Text = there.Text with { Resolution = to.Resolution } }, HubByline);
         if (session?.Business.HasTakenUp(there.Item) == true)
             return Decision<MeetingEvent>.Accept();
         return new MeetingEvent.ItemRemoved(there.Item);

@@ -14,7 +14,7 @@ internal static class MeasureItemRules
         [
             .. from item in plan.Items
                where item.Text.Bill == c.From && plan.Published.All(posted => posted.Item != item.Item)
-               select new MeetingEvent.ItemChanged(Renumbered(item, c.To), DocketItemRules.ByTheHub),
+               select new MeetingEvent.ItemChanged(Renumbered(item, c.To), DocketItemRules.HubByline),
         ]);
     }
 

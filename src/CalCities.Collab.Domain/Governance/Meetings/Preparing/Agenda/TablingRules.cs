@@ -54,7 +54,7 @@ internal static class TablingRules
         var text = joined[0].AsItem(item!.Text.Bill) with { Proposed = joined };
         var kept = new AgendaItem(plan.LastItem + 1, text, item.BillNumber) { IsForMotions = true };
         return DebatedMotionRules.Regrouped(
-            meeting, Decision<MeetingEvent>.Accept([.. removed, new MeetingEvent.ItemAdded(kept, DocketItemRules.ByTheHub)]));
+            meeting, Decision<MeetingEvent>.Accept([.. removed, new MeetingEvent.ItemAdded(kept, DocketItemRules.HubByline)]));
     }
 
     /// <summary>That meeting, if it is one of the same group that is still to come.</summary>

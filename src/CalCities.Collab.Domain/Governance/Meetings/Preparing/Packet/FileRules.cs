@@ -121,9 +121,9 @@ public static class FileRules
             return Decision<MeetingEvent>.Accept();
         List<MeetingEvent> events = [];
         if (FilesEverListed(meeting.ItsPlan).Any(file => file.Key() == erased && file.IsPublic))
-            events.Add(new MeetingEvent.FileWithdrawn(erased.Hash, [], DocketItemRules.ByTheHub));
+            events.Add(new MeetingEvent.FileWithdrawn(erased.Hash, [], DocketItemRules.HubByline));
         foreach (var item in meeting.ItsPlan.Items.Where(one => one.Text.AllFiles().Any(file => file.Key() == erased)))
-            events.Add(new MeetingEvent.FileRemoved(item.Item, erased.Hash, DocketItemRules.ByTheHub));
+            events.Add(new MeetingEvent.FileRemoved(item.Item, erased.Hash, DocketItemRules.HubByline));
         return Decision<MeetingEvent>.Accept([.. events]);
     }
 

@@ -20,7 +20,7 @@ internal static class CorrectionEffects
             .. Advice.Changed(plan, was, now),
             .. ResolutionsOf(before, after),
             .. PolicyMotionRules.Changed(plan, was, now),
-            .. Takeover.Changed(before, after),
+            .. OfficerHandover.Changed(before, after),
             .. MinutesRules.Changed(AdoptedMinutes(before), AdoptedMinutes(after)),
             .. wasSent.ExceptBy(isSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal)
                 .Select(sent => new ItemRecalled(sent.Vote, sent.Item, sent.To, sent.Group)),

@@ -123,7 +123,7 @@ internal class MinutesDraft(MeetingView view, MinutesNames names)
     private void WriteWinners(long first)
     {
         const int Part = 4 * ParagraphKey.HeadingPart;
-        foreach (var (place, winner) in Takeover.WinnersOf(Session).Index())
+        foreach (var (place, winner) in OfficerHandover.WinnersOf(Session).Index())
         {
             if (place == 0)
                 blocks.Add(new(new(first, Part), MinutesBlockKind.Heading, [new("Officers elected")]));

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace CalCities.Collab.Threads.Posts;
 
 /// <summary>Who reads the posts, what they may do, and what they have opened.</summary>
-public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnread, ImmutableDictionary<PostId, OpenedRow> Opened)
+public sealed record ReaderRowState(MemberId Me, RowRights Rights, PostId? FirstUnread, ImmutableDictionary<PostId, OpenedRow> Opened)
 {
     private static readonly Memo<ImmutableList<PostView>, PostView[]> Questions = new();
 
@@ -30,10 +30,10 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
         .Get(view.Posts, static posts => [.. posts.Where(post => post is { Stance: Stance.Question, State: PostState.Standing })])
         .Where(question => MayMarkAnswerFor(question.Author));
 
-    public PostReader With(PostId post, OpenedRow row) => this with { Opened = Opened.SetItem(post, row) };
+    public ReaderRowState With(PostId post, OpenedRow row) => this with { Opened = Opened.SetItem(post, row) };
 
     /// <summary>The rights only choose which buttons a row has. The decider checks each command.</summary>
-    public PostReader WithRights(Profile profile, ThreadView view, bool showsMotions)
+    public ReaderRowState WithRights(Profile profile, ThreadView view, bool showsMotions)
     {
         var group = view.Head!.Group;
         var rights = If(ThreadRights.MayWrite(profile, group), RowRights.Write)

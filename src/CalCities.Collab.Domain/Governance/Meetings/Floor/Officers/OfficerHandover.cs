@@ -4,7 +4,7 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 namespace CalCities.Collab.Meetings.Floor;
 
 /// <summary>New officers take over when the meeting that elected them adjourns, so that those who ran it can finish it.</summary>
-public static class Takeover
+public static class OfficerHandover
 {
     /// <summary>A ballot can follow a vote on the floor, and never the reverse. A vice chair who is then elected chair moves up.</summary>
     public static ImmutableArray<OfficeWinner> WinnersOf(Session session)
@@ -36,7 +36,7 @@ public static class Takeover
         meeting is Meeting.Sitting { Session.HasHandedOver: false } ? new OfficesHandedOver() : Decision<MeetingEvent>.Accept();
 
     /// <summary>Adds the news for the group, if these steps change who is to be in office. A correction brings its own.</summary>
-    internal static Decision<MeetingEvent> AddNewsOfOfficers(Meeting meeting, Decision<MeetingEvent> decision, DecisionContext context)
+    internal static Decision<MeetingEvent> AddOfficerChanges(Meeting meeting, Decision<MeetingEvent> decision, DecisionContext context)
     {
         var mayChangeIt = decision.Events.Any(step => step is Reported { Winners: not null } or OfficesHandedOver)
             || (meeting.ItsSession is { HasElection: true } && decision.Events.Any(step => step is VoteClosed or VoteVoided or Adjourned));
