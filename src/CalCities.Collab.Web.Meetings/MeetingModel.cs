@@ -11,8 +11,8 @@ using CalCities.Collab.Meetings.Preparing.Agenda;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>All that a meeting's page shows beside the meeting's own view. Null: it has not been read, or is not for this viewer.</summary>
-/// <param name="IsHere">False while the browser is off the line, so that all is drawn anew when it is back.</param>
-internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsHere)
+/// <param name="IsBrowserConnected">False while the browser is off the line, so that all is drawn anew when it is back.</param>
+internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsBrowserConnected)
 {
     public SeatNames? Roster { get; init; }
 
@@ -26,7 +26,7 @@ internal sealed record MeetingSources(Viewer Viewer, LiveState State, bool IsHer
     public PrivateNotes? PrivateNotes { get; init; }
 
     /// <summary>What those held at the time, since they change in place.</summary>
-    public ImmutableDictionary<int, string>? NotesByItem { get; init; }
+    public ImmutableDictionary<int, string>? PrivateNotesSnapshot { get; init; }
 }
 
 /// <summary>What one person sees of one meeting. <see cref="MeetingPage"/> passes it each new view, and draws it.</summary>
@@ -49,7 +49,7 @@ internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCom
 
     public ActionRunner Actions { get; } = new(changed);
 
-    public NotesDraft Notes { get; } = new();
+    public NotesDraft MinutesNotes { get; } = new();
 
     /// <summary>False if nothing that the page shows has changed, as when only guests came or went.</summary>
     public bool Show(MeetingView view, MeetingSources now, ImmutableArray<PresenceSignal> presence, DateTimeOffset time)
@@ -76,7 +76,7 @@ internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCom
         RoomIgnoringBallots = hasOnlyNewBallots ? RoomIgnoringBallots : Room;
         Spoken = Spoken.After(Spoken, Room);
         Actions.Follow(Room);
-        Notes.Follow(Room);
+        MinutesNotes.Follow(Room);
         missed.ForgetWhatIsSettled(view);
         entries.ForgetRefusalsOnNewRollCall(Room);
         return true;
@@ -88,7 +88,7 @@ internal sealed class MeetingModel(MeetingId meeting, Func<CommandId, MeetingCom
         if (Room is null)
             return;
 
-        missed.Note(answered.Command, answered.Refusal, Room.View);
+        missed.RecordOutcome(answered.Command, answered.Refusal, Room.View);
         entries.Note(answered);
     }
 

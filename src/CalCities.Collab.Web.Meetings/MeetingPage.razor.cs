@@ -32,8 +32,8 @@ public sealed partial class MeetingPage : LiveComponent
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
     [Inject] private ElectionQueries Elections { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
-    [Inject] private IGrainFactory NoteGrains { get; set; } = null!;
-    [Inject] private LiveTopics Streams { get; set; } = null!;
+    [Inject] private IGrainFactory Grains { get; set; } = null!;
+    [Inject] private LiveTopics LiveTopics { get; set; } = null!;
 
     /// <summary>Saves the notes for the minutes, since a tab can be closed while someone is still typing them.</summary>
     public override async ValueTask DisposeAsync()
@@ -48,13 +48,14 @@ public sealed partial class MeetingPage : LiveComponent
         }
     }
 
-    private Task SaveNotesForMinutes() => model is { Notes.IsUnsaved: true } ? model.Notes.SaveChanges() : Task.CompletedTask;
+    private Task SaveNotesForMinutes() =>
+        model is { MinutesNotes.IsUnsaved: true } ? model.MinutesNotes.SaveChanges() : Task.CompletedTask;
 
     /// <summary>Reads the names on the group's roster. An adjourned meeting also gets the names that its minutes use.</summary>
     private async Task<SeatNames> ReadNames(GroupId group, MeetingView? adjourned, CancellationToken cancel)
     {
         var names = await SeatNames.Read(Groups, group, await Cities.All(cancel));
-        return adjourned is null ? names : names.With(await MinutesPaper.NamesOf(adjourned, Streams, cancel));
+        return adjourned is null ? names : names.With(await MinutesPaper.NamesOf(adjourned, LiveTopics, cancel));
     }
 
     /// <summary>Starts this page's watches. It runs again when a parameter changes, and after FollowAgain.</summary>
@@ -115,7 +116,7 @@ public sealed partial class MeetingPage : LiveComponent
         // Pages with the same key share one result. An adjourned meeting adds names to the roster, so it needs a key of its own.
         var cacheKey = adjourned is null ? "roster" : $"roster of {id}";
         roster = await WatchIndex(topic: $"groups/{group}", cacheKey, cancel => ReadNames(group, adjourned, cancel), ShowToEveryone);
-        privateNotes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, ShowChange);
+        privateNotes = id.IsPractice ? null : await PrivateNotes.Read(Grains, Me, id, ShowChange);
     }
 
     private async Task FollowMeetingsAndElections(GroupId group)
@@ -169,48 +170,45 @@ public sealed partial class MeetingPage : LiveComponent
             StateHasChanged();
     }
 
-    /// <summary>Tells a meeting that doesn't exist, or is hidden from her, from one that is still loading.</summary>
-    private bool IsKnownToBeMissing()
-    {
-        if (watch is null)
-            return false;
-
-        var hasLoaded = watch.View is not null || watch.State == LiveState.Live;
-        var wasShownUntilNow = model!.Room is not null;
-        return hasLoaded || wasShownUntilNow;
-    }
-
     /// <summary>Passes the latest watched values to the model. Returns false if the page would look the same.</summary>
     private bool UpdateModel()
     {
         if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
-            isMissing = IsKnownToBeMissing();
+            // There is nothing to show. Unless the meeting is still loading, it doesn't exist or is hidden from her.
+            var hasLoaded = watch is { View: not null } or { State: LiveState.Live };
+            var wasShownUntilNow = model?.Room is not null;
+            isMissing |= hasLoaded || wasShownUntilNow;
             return true;
         }
 
-        var minutes = minutesWatches.Values.Select(minutesWatch => minutesWatch.View).OfType<MeetingView>().ToImmutableList();
+        var wasMissing = isMissing;
+        isMissing = false;
+        var hasChanged = model!.Show(view, GatherSources(watch, viewer), watch.Presence, Clock.GetUtcNow());
+        return hasChanged || wasMissing;
+    }
 
-        // The old list is kept while its items are the same, so that the model sees no change.
-        if (!minutes.SequenceEqual(minutesViews, ReferenceEqualityComparer.Instance))
-            minutesViews = minutes;
-
-        // The model is given this only so that it sees a change, and renders everything, when her browser reconnects.
-        var isConnected = watch.Presence.Contains(new(Me, PresenceSignal.Here));
-        var sources = new MeetingSources(viewer, watch.State, isConnected)
+    /// <summary>The model compares these sources with the previous ones, and has the whole page drawn again if they differ.</summary>
+    private MeetingSources GatherSources(Watch<MeetingView> meeting, Viewer viewer)
+    {
+        var isBrowserConnected = meeting.Presence.Contains(new(Me, PresenceSignal.Here));
+        return new MeetingSources(viewer, meeting.State, isBrowserConnected)
         {
             Roster = roster?.Result,
             Meetings = meetings?.Result,
             Elections = elections?.Result,
-            EarlierMinutes = minutesViews,
+            EarlierMinutes = CurrentMinutesViews(),
             PrivateNotes = privateNotes,
-
-            // The notes change in place, so the model needs this snapshot of them to see a change.
-            NotesByItem = privateNotes?.ByItem,
+            PrivateNotesSnapshot = privateNotes?.ByItem,
         };
-        var wasMissing = isMissing;
-        isMissing = false;
-        var hasChanged = model!.Show(view, sources, watch.Presence, Clock.GetUtcNow());
-        return hasChanged || wasMissing;
+    }
+
+    /// <summary>Returns the same list object for as long as the views in it are the same.</summary>
+    private ImmutableList<MeetingView> CurrentMinutesViews()
+    {
+        var views = minutesWatches.Values.Select(minutesWatch => minutesWatch.View).OfType<MeetingView>().ToImmutableList();
+        if (!views.SequenceEqual(minutesViews, ReferenceEqualityComparer.Instance))
+            minutesViews = views;
+        return minutesViews;
     }
 }

@@ -22,7 +22,7 @@ public sealed partial class Discussion : IDiscussionActions
         if (model is null)
             return new Outcome.Refused(ThreadRefusals.NoSuchThread);
 
-        var command = model.CommandFor(draft, edited, Meeting);
+        ThreadCommand command = edited is { } post ? model.Writer.ToEdit(draft, post) : model.Writer.ToPost(draft, Meeting);
         var outcome = await Execute(Thread, id: draft.Command, command);
 
         // The note about a recusal is cleared. If she is still recused, the post's own refusal now says so.

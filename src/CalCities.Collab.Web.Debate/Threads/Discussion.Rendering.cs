@@ -63,8 +63,8 @@ public sealed partial class Discussion
     {
         CancelDelayedRender();
 
-        // Gone is canceled when the component is disposed.
-        if (threadWatch is null || Gone.IsCancellationRequested)
+        var isDisposed = Gone.IsCancellationRequested;
+        if (threadWatch is null || isDisposed)
             return;
 
         UpdateModelAndSendRows();

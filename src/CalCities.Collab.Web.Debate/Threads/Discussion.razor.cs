@@ -1,5 +1,4 @@
 using CalCities.Collab.Design;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Live;
 using CalCities.Collab.Live.Subscriptions;
@@ -15,6 +14,7 @@ namespace CalCities.Collab.Threads;
 /// browser (posts.js), and one of three layouts draws it. Set its @key to the thread's id.
 /// This file holds the parameters and the subscriptions. Discussion.Rendering.cs updates the model, the rows and the list of who is
 /// here. Discussion.Actions.cs carries out the reader's actions, and checks whether she has recused herself.
+/// Discussion.Privacy.cs keeps her from revealing a private membership by accident.
 /// </summary>
 public sealed partial class Discussion : LiveComponent
 {
@@ -31,14 +31,11 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>The scripts that the discussion's buttons need before the page is live.</summary>
     private const string ScriptsToPreload =
         "threads.js composer.js writing-box.js box-draft.js box-view.js box-events.js post-draft.js waiting-posts.js post-sender.js "
-        + "draft-saver.js composer-parts.js pasted-files.js formatting.js mentions.js";
+        + "posts-above-box.js post-answers.js draft-saver.js composer-parts.js pasted-files.js formatting.js mentions.js";
 
     private Watch<ThreadView>? threadWatch;
 
-    /// <summary>The thread's group. It is watched only if the reader may be hiding that she is a member.</summary>
-    private Watch<GroupView>? ownGroup;
-
-    /// <summary>The stream versions of the posts that she had already read when she opened the page.</summary>
+    /// <summary>The posts that the reader had already read when she opened the page.</summary>
     private Versions? readAtStartOfVisit;
 
     private DiscussionModel? model;
@@ -97,7 +94,7 @@ public sealed partial class Discussion : LiveComponent
     [JSInvokable]
     public void SetEndInSight(bool isInSight) => model?.IsEndInSight = isInSight;
 
-    /// <summary>Brings the post or card that an anchor names onto the page; false if there is none.</summary>
+    /// <summary>Brings what an anchor names onto the page: a post, or the post above a poll or motion. False if it is missing.</summary>
     [JSInvokable]
     public bool Seek(string anchor)
     {
@@ -113,8 +110,12 @@ public sealed partial class Discussion : LiveComponent
     [JSInvokable]
     public async Task MarkPostsRead(int[]? numbers)
     {
-        if (model is not null)
-            await MarkRead(UnreadPosts.VersionsOf(model.View, numbers ?? []));
+        if (model is null)
+            return;
+
+        // What she has read is stored as the stream's versions at which those posts were written.
+        var versions = UnreadPosts.VersionsOf(model.View, numbers ?? []);
+        await MarkRead(versions);
     }
 
     /// <summary>Starts this component's watches. It runs again when a parameter changes.</summary>
@@ -122,14 +123,13 @@ public sealed partial class Discussion : LiveComponent
     {
         if (readAtStartOfVisit is null)
         {
-            var readByThread = await ReadMarks.ReadIn([Thread]);
-            readAtStartOfVisit = readByThread[Thread];
+            var readPostsByThread = await ReadMarks.ReadIn([Thread]);
+            readAtStartOfVisit = readPostsByThread[Thread];
             postToFocus = OpensAt;
         }
 
         threadWatch = await Watch(Thread, announcePresence: true);
-        if (threadWatch.View?.Head?.Group is { } group && MayBeHiddenMemberOf(group))
-            ownGroup = await Watch(group);
+        await WatchGroupIfMembershipCanBePrivate();
         if (!hasLoadedRecusal)
             await ReadRecusal();
         Render();
@@ -140,7 +140,8 @@ public sealed partial class Discussion : LiveComponent
         if (model is null)
             return;
 
-        await StartScript("./posts.js", "follow", root);
+        // The script keeps her place while posts arrive, and reports which posts she has seen.
+        await StartScript("./posts.js", function: "follow", root);
         if (postToFocus is { } post && IsScriptStarted)
         {
             postToFocus = null;
@@ -148,21 +149,11 @@ public sealed partial class Discussion : LiveComponent
         }
     }
 
-    /// <summary>Some groups let members hide that they belong. Writing where everyone reads would reveal that.</summary>
-    private bool MayBeHiddenMemberOf(GroupId group)
-    {
-        // Only a group that runs without a league clerk, such as a caucus, can have a private roster.
-        var mayHavePrivateRoster = group.KeepsOwnRecord();
-        var isMember = threadWatch?.Viewer?.Profile.RoleIn(group) is not null;
-        return mayHavePrivateRoster && isMember;
-    }
-
     /// <summary>Gathers everything that a layout needs for one render.</summary>
     private ShownDiscussion Snapshot(DiscussionModel current)
     {
         // A Debater is the reader, with the means to send commands to the thread.
         var debater = new Debater(current.Viewer, LatestView, Execute: SendCommand) { Refusals = current.RowState.Refusals };
-        var isForAllMembers = current.View.Head!.Readers == Readers.AllMembers;
         return new ShownDiscussion(current, debater, this)
         {
             State = threadWatch!.State,
@@ -171,7 +162,7 @@ public sealed partial class Discussion : LiveComponent
             RowChannel = rowChannel?.Id,
             Meeting = Meeting,
             Recusal = recusalRefusal,
-            MustConfirmRevealingMembership = isForAllMembers && ownGroup?.View?.Privacy.MustConfirmRevealing(Me, Thread) == true,
+            MustConfirmRevealingMembership = MustConfirmRevealingMembership(current.View),
         };
     }
 

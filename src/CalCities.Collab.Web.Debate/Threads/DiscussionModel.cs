@@ -21,29 +21,29 @@ internal sealed class DiscussionModel
 
     private FilteredPosts? filtered;
 
-    /// <summary>The posts that she has read, each identified by its version in the thread's stream.</summary>
-    private Versions readVersions;
+    /// <summary>The set of posts that she has read. A post is in it by the stream version of the event that posted it.</summary>
+    private Versions readPosts;
 
     private DateOnly today;
 
     /// <summary>The cards and notes that appear between posts, each with the post that it follows.</summary>
     private (PostId After, PostInsert Insert)[] inserts = [];
 
-    /// <param name="isOnOwnPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
+    /// <param name="isOnOwnPage">False on a bill's or a meeting's page, where it shows no motions and opens at its end.</param>
     /// <param name="initialPostCount">How many of the latest posts the discussion opens with.</param>
-    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readVersions, bool isOnOwnPage, int initialPostCount)
+    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readPosts, bool isOnOwnPage, int initialPostCount)
     {
         View = view;
         Viewer = viewer;
         this.today = today;
-        this.readVersions = readVersions;
+        this.readPosts = readPosts;
         this.isOnOwnPage = isOnOwnPage;
         HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
         IsLong = view.Posts.Count > PostsOnAScreen;
-        var hasReadNothing = readVersions.IsEmpty();
+        var hasReadNothing = readPosts.IsEmpty();
         OpensOnOverview = IsLong && hasReadNothing && !HasWritten;
         unfilteredWindow = PostWindow.AtEnd(view.Posts.Count, initialPostCount);
-        Unread = new UnreadPosts(view, readVersions, viewer.Member, unfilteredWindow.From);
+        Unread = new UnreadPosts(view, readPosts, viewer.Member, unfilteredWindow.From);
         if (isOnOwnPage && Unread.FirstNew is { } firstUnread)
             unfilteredWindow.Include(IndexOf(view.Find(firstUnread)!));
 
@@ -89,7 +89,7 @@ internal sealed class DiscussionModel
     /// <summary>True if the reader may take a stance. People who serve the group without a vote may not.</summary>
     public bool MayTakeStance => ThreadRights.MayTakeStance(Viewer.Profile, View.Head!.Group);
 
-    public Stance OwnStance => View.StanceForPostBy(Viewer);
+    public DraftWriter Writer => new(View, Viewer);
 
     public PostWindow Window => filtered?.Window ?? unfilteredWindow;
 
@@ -125,7 +125,7 @@ internal sealed class DiscussionModel
     {
         Filter = filter;
         var showsAll = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed);
-        filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, readVersions);
+        filtered = showsAll ? null : new FilteredPosts(View, filter, Viewer.Member, readPosts);
     }
 
     /// <summary>The post that a URL's anchor leads to, such as "post-a1", "number-12", "latest" or "card-poll-1".</summary>
@@ -160,7 +160,7 @@ internal sealed class DiscussionModel
     /// <summary>Marks posts as read. Returns true if fewer posts are unread now.</summary>
     public bool MarkRead(Versions seen)
     {
-        readVersions = readVersions.Union(seen);
+        readPosts = readPosts.Union(seen);
         return Unread.MarkRead(seen);
     }
 
@@ -199,22 +199,8 @@ internal sealed class DiscussionModel
         var refusal = answered.Refusal;
         if (answered.Command is ThreadCommand.SetStance pressed)
             IsConditionsListOpen = refusal is null && HasConditionsToOffer(pressed.Stance);
-        SetRefusal(answered.Press.Subject ?? "", refusal);
-    }
-
-    /// <summary>The command for a draft from the writing box, or from the editor of a post.</summary>
-    public ThreadCommand CommandFor(Draft draft, PostId? edited, InMeeting? meeting)
-    {
-        if (edited is not { } post)
-            return draft.ToPost(OwnStance) with { During = meeting?.Meeting };
-
-        return new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
-        {
-            Stance = StanceAfterEdit(post, draft.Stance),
-
-            // The edit is refused unless the post still has the revision that the draft was written against.
-            Revision = draft.Replaces,
-        };
+        if (answered.Press.Subject is { } elementId)
+            SetRefusal(elementId, refusal);
     }
 
     /// <summary>A recorded edit closes its form, and a new post brings the latest posts onto the page. A reply moves nothing.</summary>
@@ -230,13 +216,6 @@ internal sealed class DiscussionModel
             CloseForm();
     }
 
-    /// <summary>If her post shows an earlier stance, its editor has a checkbox for her present one. None means no checkbox.</summary>
-    public Stance StanceToOfferFor(PostView post)
-    {
-        var showsEarlierStance = !IsQuestion(post) && post.Stance != OwnStance;
-        return showsEarlierStance ? OwnStance : Stance.None;
-    }
-
     /// <summary>Gives others' posts a button with which the chair of a meeting recognizes their writers.</summary>
     public void ShowGiveFloorButtons(bool isOffered)
     {
@@ -246,14 +225,13 @@ internal sealed class DiscussionModel
 
     public void CloseForm() => RowState = RowState with { Form = null };
 
-    /// <summary>A refusal stays at its post, motion or poll until the next press there.</summary>
-    public void SetRefusal(string subject, Refusal? refusal)
+    /// <summary>Shows a refusal at a post, motion or poll until the next press there. Null removes it.</summary>
+    /// <param name="elementId">The id of its element on the page, such as "post-a1".</param>
+    public void SetRefusal(string elementId, Refusal? refusal)
     {
-        var refusals = refusal is null ? RowState.Refusals.Remove(subject) : RowState.Refusals.SetItem(subject, refusal);
+        var refusals = refusal is null ? RowState.Refusals.Remove(elementId) : RowState.Refusals.SetItem(elementId, refusal);
         RowState = RowState with { Refusals = refusals };
     }
-
-    private static bool IsQuestion(PostView post) => post.Stance == Stance.Question;
 
     /// <summary>Posts are numbered from 1, and a window counts from 0.</summary>
     private static int IndexOf(PostView post) => post.Number - 1;
@@ -269,21 +247,6 @@ internal sealed class DiscussionModel
     {
         var haveOthersNamedAny = StrawPoll.ConditionsIn(View.Polls)?.OpenChoices.Any() == true;
         return stance == Stance.IfAmended || (stance == Stance.Against && haveOthersNamedAny);
-    }
-
-    /// <summary>The stance that an edit gives its post. Null changes nothing, for a question or a writer who may take no stance.</summary>
-    /// <param name="checkedStance">The stance of the editor's checkbox, or None if that isn't checked.</param>
-    private Stance? StanceAfterEdit(PostId id, Stance checkedStance)
-    {
-        var post = View.Find(id);
-        if (post is null || IsQuestion(post) || !MayTakeStance)
-            return null;
-        if (checkedStance == Stance.None)
-            return post.Stance;
-
-        // She may have changed her stance again since she checked the box.
-        var isStillOffered = checkedStance == StanceToOfferFor(post);
-        return isStillOffered ? checkedStance : post.Stance;
     }
 
     /// <summary>Puts the cards of motions and polls, and notes of events, between the posts. Unchanged inserts aren't redrawn.</summary>

@@ -1,74 +1,82 @@
-// The draft that is in a writing box now. Each change gets a new revision number, and is stored in the browser.
+// The draft that is in a writing box now, and its copy in the browser's storage.
 import { storedDraft } from './drafts.js';
-import { blankDraft, chooseStartingDraft, nextRevision, withWarning } from './post-draft.js';
+import { blankDraft, chooseStartingDraft, mentionPairsOf, nextRevision, withMentionPairs, withWarning } from './post-draft.js';
 
 /** @typedef {import('./post-draft.js').Draft} Draft */
 /** @typedef {import('./post-draft.js').DraftContent} DraftContent */
 
 export class BoxDraft {
-    /** Called after each change. */
+    /** Called after `change` and `replaceWith`. */
     onChange = () => { };
 
     /**
+     * The box starts with the hub's draft or this browser's, whichever is newer.
      * @param {import('./box-view.js').BoxView} view
      * @param {import('./writing-box.js').BoxSettings} settings
-     * @param {Draft} [prerenderedDraft] The draft of this box in the prerendered page.
+     * @param {Draft} [prerenderedDraft] What she wrote in this box before the page was live.
      */
     constructor(view, settings, prerenderedDraft) {
         this.view = view;
-        this.localCopy = storedDraft(`draft ${settings.place}`);
+        this.storage = storedDraft(`draft ${settings.place}`);
 
-        const serverDraft = { ...settings.saved, text: view.textAtPageLoad };
-        const localDraft = prerenderedDraft ?? this.localCopy.read();
-        const { draft, lostText } = chooseStartingDraft(serverDraft, localDraft);
+        // The hub has put its draft's text into the textarea, and the rest into the settings.
+        const hubDraft = { ...settings.saved, text: view.textAtPageLoad };
+        const browserDraft = prerenderedDraft ?? this.storage.read();
+        const { draft, lostText } = chooseStartingDraft(hubDraft, browserDraft);
         this.current = draft;
 
         /** This tab's text, if a newer draft from elsewhere has overwritten it. composer.js offers it back. */
         this.lostText = lostText;
 
         /** The ids of the people who were picked for a mention, by name. mentions.js adds to it. @type {Map<string, string>} */
-        this.pickedPeople = new Map([...serverDraft.known, ...draft.known]);
+        this.pickedPeople = new Map([...mentionPairsOf(hubDraft), ...mentionPairsOf(draft)]);
 
         view.showStartingDraft(draft);
     }
 
-    /** @param {Partial<Draft>} changes */
+    /** Makes a new revision with these changes, and stores it. @param {Partial<Draft>} changes */
     change(changes) {
         const revision = nextRevision(this.current);
-        this.current = { ...this.current, ...changes, known: [...this.pickedPeople], revision };
+        this.current = withMentionPairs({ ...this.current, ...changes, revision }, [...this.pickedPeople]);
         this.storeInBrowser();
         this.onChange();
     }
 
-    storeInBrowser() {
-        this.localCopy.write(this.current);
-    }
-
-    removeFromBrowser() {
-        this.localCopy.remove();
-    }
-
-    /** Changes the whole draft, and the box's fields with it. @param {DraftContent} content */
+    /** Like `change`, but for a whole other draft, which is also put into the box's fields. @param {DraftContent} content */
     replaceWith(content) {
-        this.load(content);
+        this.putIntoFields(content);
         this.change(content);
     }
 
-    /** Empties the draft without saving it, because a blank draft would overwrite one on another device. @param {string} key */
+    /** Empties the box. The blank draft isn't stored, because it would overwrite a draft on another device. @param {string} key */
     startBlank(key) {
-        this.load(blankDraft(key));
+        this.putIntoFields(blankDraft(key));
     }
 
-    /** The draft's content stays the same, so its revision does too. @param {string | undefined} warning */
+    /** A warning isn't part of what she wrote, so it makes no new revision. @param {string | undefined} warning */
     setWarning(warning) {
         this.current = withWarning(this.current, warning);
     }
 
+    /** The browser stores a draft in two places: one for this tab, and one for tabs that are opened later on this device. */
+    storeInBrowser() {
+        this.storage.write(this.current);
+    }
+
+    removeFromBrowser() {
+        this.storage.remove();
+    }
+
+    /** Once the hub has the draft, later tabs get it from there. A copy on the device could outlive its being posted elsewhere. */
+    removeCopyForLaterTabs() {
+        this.storage.removeDeviceCopy();
+    }
+
     /** @private @param {DraftContent} content */
-    load(content) {
+    putIntoFields(content) {
         this.current = { ...content, revision: this.current.revision };
         this.pickedPeople.clear();
-        for (const [name, id] of content.known) this.pickedPeople.set(name, id);
+        for (const [name, id] of mentionPairsOf(content)) this.pickedPeople.set(name, id);
         this.view.setFields(content.text, content.stance);
     }
 }

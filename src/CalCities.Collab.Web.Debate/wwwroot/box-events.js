@@ -1,6 +1,7 @@
 // Connects a writing box to typing, keys, clicks and the page's own events.
 import { connection } from './circuit.js';
 import { takeFiles } from './pasted-files.js';
+import { emptyBoxIfPostedElsewhere } from './post-answers.js';
 
 /** @typedef {import('./writing-box.js').WritingBox} WritingBox */
 
@@ -13,7 +14,8 @@ function refuseTooMuchText(box, event) {
     const { textLength, selectionStart, selectionEnd } = box.view.textarea;
     const addedLength = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
     const newLength = textLength - (selectionEnd - selectionStart) + addedLength;
-    if (newLength <= maxDraftLength) return;
+    const isDeletion = event.inputType.startsWith('delete');
+    if (newLength <= maxDraftLength || isDeletion) return;
 
     event.preventDefault();
     const advice = `A post holds ${maxPostLength.toLocaleString('en-US')}: paste less, or link to it.`;
@@ -55,11 +57,11 @@ export function listenTo(box, signal) {
     }
 
     // A browser may report each line of a paste, so typing is taken in once a frame, and when the page is hidden or closed.
-    on(textarea, 'input', () => box.readFieldsInNextFrame());
-    on(root, 'change', () => box.readFields());
-    on(document, 'visibilitychange', () => box.readFields());
+    on(textarea, 'input', () => box.syncDraftInNextFrame());
+    on(root, 'change', () => box.syncDraftWithFields());
+    on(document, 'visibilitychange', () => box.syncDraftWithFields());
     on(window, 'pagehide', () => {
-        box.readFields();
+        box.syncDraftWithFields();
         box.saver.save();
     });
 
@@ -73,7 +75,7 @@ export function listenTo(box, signal) {
     on(document, 'rowschanged', () => {
         box.draw();
         const isDraftAmongPosts = !!document.getElementById(`post-${box.draft.current.key}`);
-        if (isDraftAmongPosts) box.sender.emptyBoxIfPostedElsewhere();
+        if (isDraftAmongPosts) emptyBoxIfPostedElsewhere(box);
     });
 
     // pause.js fires 'beforeresume' as a paused page wakes up. The old Composer ended with the old circuit.

@@ -37,7 +37,7 @@ export class BoxView {
     get isUploading() { return !!this.find('[data-uploading]'); }
 
     /** Only the box below a discussion lists waiting posts above itself. An edit or a first post waits in its box. */
-    get hasListOfWaitingPosts() { return !!this.root.closest('.dock'); }
+    get canListPostsAbove() { return !!this.root.closest('.dock'); }
 
     /**
      * The group and readers that the writer sees the post going to. A form's own fields for them are read first, because

@@ -2,6 +2,7 @@
 import { pageIsShown } from './circuit.js';
 import { format } from './formatting.js';
 import { notify } from './notes.js';
+import { postAgain, takeBack } from './posts-above-box.js';
 import { WritingBox } from './writing-box.js';
 
 /** The latest box for each place, such as a discussion or the edit of one post. @type {Map<string, WritingBox>} */
@@ -29,7 +30,7 @@ function offerLostText(place, text) {
         const box = boxes.get(place);
         if (!box) return;
 
-        box.readFields();
+        box.syncDraftWithFields();
         const draft = box.draft.current;
         box.draft.replaceWith({ ...draft, text: `${draft.text}\n\n${text}` });
     }
@@ -57,8 +58,8 @@ export const start = boxAround;
 export const actions = {
     post: button => boxAround(button).post(),
     preview: button => boxAround(button).preview(),
-    takeBack: button => boxAround(button).takeBack(button.getAttribute('value')),
-    postAgain: button => boxAround(button).postAgain(),
+    takeBack: button => takeBack(boxAround(button), button.getAttribute('value')),
+    postAgain: button => postAgain(boxAround(button)),
     uncite: button => boxAround(button).removeCitation(),
     format: button => format(boxAround(button).view.textarea, button.dataset.format ?? ''),
     detach,

@@ -35,12 +35,12 @@ function mentionsIn({ text, known: pickedPeople }) {
  * @param {...unknown} args
  */
 export async function callWithDraft(composer, draft, method, ...args) {
-    const { key, revision, stance, citation, files, asked, replaces } = draft;
-    const parts = splitIntoParts(draft.text);
-    const written = { key, revision, parts: parts.length, stance, citation, mentions: mentionsIn(draft), files, asked, replaces };
+    const { text, known: _pickedPeople, ...otherFields } = draft;
+    const parts = splitIntoParts(text);
+    const written = { ...otherFields, parts: parts.length, mentions: mentionsIn(draft) };
 
     // A circuit keeps the order of calls, so none has to wait for the one before it.
-    const partCalls = parts.map((words, index) => call(composer, 'TakePart', revision, index, words));
+    const partCalls = parts.map((words, index) => call(composer, 'ReceiveTextPart', draft.revision, index, words));
     const methodCall = call(composer, method, written, ...args);
 
     // Only the method's result is wanted, but a failed part fails the whole call.
@@ -82,7 +82,7 @@ export class DraftSaver {
         this.lastTryAt = performance.now();
 
         // The Composer collects the parts of only one text at a time, so no draft is handed over while a post may be on its way.
-        if (box.waiting.isEmpty) await this.trySave(box.draft.current);
+        if (box.waiting.hasNoPosts) await this.trySave(box.draft.current);
         this.isSaving = false;
 
         if (!this.isSaved) {
@@ -90,8 +90,7 @@ export class DraftSaver {
             return;
         }
 
-        // The hub has the draft, so the device's copy is deleted. Otherwise the copy would reappear after a post from another device.
-        if (box.waiting.isEmpty) box.draft.localCopy.removeCopy();
+        if (box.waiting.hasNoPosts) box.draft.removeCopyForLaterTabs();
     }
 
     /** @param {Draft} draft */

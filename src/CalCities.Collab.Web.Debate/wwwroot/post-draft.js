@@ -42,6 +42,12 @@ export const wasEverChanged = draft => draft.revision > 0;
 /** @param {Draft} draft */
 export const isReply = draft => !!draft.citation?.replyTo;
 
+/** The name and id of each person who was picked for a mention. @param {DraftContent} draft */
+export const mentionPairsOf = draft => draft.known;
+
+/** @param {Draft} draft @param {[string, string][]} pairs @returns {Draft} */
+export const withMentionPairs = (draft, pairs) => ({ ...draft, known: pairs });
+
 /** The next press of Post confirms a draft's warning. @param {Draft} draft @param {string | undefined} warning @returns {Draft} */
 export const withWarning = (draft, warning) => ({ ...draft, asked: warning });
 

@@ -1,159 +1,123 @@
-// Sends a writing box's waiting posts to its Composer on the server, one at a time, and acts on each answer.
-// Each draft has a random key, and the hub records at most one post for a key. So a post can safely be sent again.
-// A waiting post is either still in the box ('inBox'), or is listed above the box: because it has to wait ('setAside'), or because the
-// writer replaced its text ('typedOver').
+// Sends a writing box's waiting posts to its Composer on the server, one at a time. post-answers.js shows each answer in the box.
+//
+// The queue holds presses. Each press holds a waiting post (waiting-posts.js), and each post holds the draft as it was at the press.
+// A post starts with the state 'inBox', and its text still in the box. It moves to a list above the box if it has to wait ('setAside'),
+// or if the writer replaces its text with a different one ('typedOver').
+//
+// A draft's key is the id that its post will have, so a draft that is sent twice is posted once. Each answer has the key to use from
+// then on, which is a new one whenever the old one has made a post.
 import { call } from './circuit.js';
 import { callWithDraft } from './draft-saver.js';
-import { isSameText, isReply, newKey, postBeginsWith, withWarning, withoutFiles } from './post-draft.js';
+import { showAnswerInBox, showUnreachable } from './post-answers.js';
+import { isSameText, newKey, withWarning } from './post-draft.js';
+import { tryMovingPostAboveBox } from './posts-above-box.js';
 import { isExpired } from './press-queue.js';
+import { postOf } from './waiting-posts.js';
 
+/** @typedef {import('./post-answers.js').PostAnswer} PostAnswer */
 /** @typedef {import('./post-draft.js').Draft} Draft */
 /** @typedef {import('./press-queue.js').Press} Press */
 /** @typedef {import('./waiting-posts.js').WaitingPost} WaitingPost */
-
-/**
- * The hub's answer to a press of Post (PostAnswer.cs).
- * @typedef {object} PostAnswer
- * @property {'Posted' | 'Refused' | 'Warned' | 'Unknown'} result "Warned" is a refusal that the next press overrides.
- * @property {string} refusal Why it was not posted.
- * @property {string} key The key for the draft from now on. It is a new one if the old one has made a post.
- */
+/** @typedef {import('./writing-box.js').WritingBox} WritingBox */
 
 /** @type {PostAnswer} */
 const noAnswer = { result: 'Unknown', refusal: '', key: '' };
 
-export class PostSender {
-    /** @param {import('./writing-box.js').WritingBox} box */
-    constructor(box) {
-        this.box = box;
+/** Starts sending, and returns a function that stops it. @param {WritingBox} box */
+export function startSending(box) {
+    // The queue passes its waiting presses, oldest first, and is told how many of them it can remove.
+    return box.waiting.queue.connect(async ([oldest]) => {
+        // Syncing notices what she has typed since the last frame, and so whether she has typed over the post.
+        box.syncDraftWithFields();
+        const answer = await askHub(box, oldest);
+        box.syncDraftWithFields();
 
-        /** The verb for messages, as in "Not posted yet". */
-        this.postedOrSaved = box.settings.isEdit ? 'saved' : 'posted';
-    }
+        const isFinished = actOnAnswer(box, oldest, answer);
+        const finishedCount = isFinished ? 1 : 0;
+        return finishedCount;
+    });
+}
 
-    /** Starts sending, and returns a function that stops it. */
-    connect() {
-        return this.box.waiting.queue.connect(async presses => {
-            const canLeaveQueue = await this.send(presses[0]);
-            const answeredCount = canLeaveQueue ? 1 : 0;
-            return answeredCount;
-        });
-    }
+/**
+ * Sends a post, or only asks what became of one that is no longer wanted.
+ * @param {WritingBox} box
+ * @param {Press} press
+ * @returns {Promise<PostAnswer>}
+ */
+function askHub(box, press) {
+    const post = postOf(press);
+    if (!isStillWanted(box, press)) return askIfPosted(box, post.draft).catch(() => noAnswer);
 
-    /** Returns true if the post can leave the queue. @param {Press} press */
-    async send(press) {
-        const { box } = this;
+    // The audience is the group and readers that she saw at her press. The hub checks that they are still the same.
+    return callWithDraft(box.composer, post.draft, 'Post', post.audience).catch(() => noAnswer);
+}
 
-        /** @type {WaitingPost} */
-        const post = press.command;
-        box.readFields();
-        const isStillWanted = this.isStillWanted(press);
-        const request = isStillWanted ? callWithDraft(box.composer, post.draft, 'Post', post.audience) : this.askIfPosted(post.draft);
+/** Returns true if the post leaves the queue. @param {WritingBox} box @param {Press} press @param {PostAnswer} answer */
+function actOnAnswer(box, press, answer) {
+    const post = postOf(press);
 
-        /** @type {PostAnswer} */
-        const answer = await request.catch(() => noAnswer);
-
-        // The writer may have typed during the call, which can change the post's state.
-        box.readFields();
-        if (answer.result === 'Unknown') {
-            this.showUnreachable(isStillWanted);
-            return false;
-        }
-
-        if (post.state === 'inBox') {
-            if (answer.result === 'Posted') this.removeFromBox(post.draft, answer.key);
-            else this.showRefusalInBox(answer);
-            return true;
-        }
-
-        if (answer.result === 'Posted') return true;
-        this.blockQueue(post, answer);
+    // Without an answer, the post stays in the queue, which tries again.
+    if (answer.result === 'Unknown') {
+        showUnreachable(box, isStillWanted(box, press));
         return false;
     }
 
-    /** False if the press is very old, or the writer has changed its text since. It must then not post anything. @param {Press} press */
-    isStillWanted(press) {
-        const { state } = press.command;
-        if (isExpired(press) || state === 'typedOver') return false;
-        return state === 'setAside' || this.box.waiting.isQueuedUnchanged(this.box.draft.current);
+    // A post in the box leaves the queue even if it is refused, because the box still has its text.
+    if (post.state === 'inBox') {
+        showAnswerInBox(box, post.draft, answer);
+        return true;
     }
 
-    /** Finds out whether an earlier try arrived, without sending the draft again. @param {Draft} draft @returns {Promise<PostAnswer>} */
-    async askIfPosted(draft) {
-        const { isStillSending, postedText } = await call(this.box.composer, 'LookUpPost', draft.key);
-        if (isStillSending) return noAnswer;
+    // A post above the box leaves the queue only when it is posted.
+    if (answer.result !== 'Posted') blockQueue(box, post, answer);
+    return answer.result === 'Posted';
+}
 
-        const notPosted = `This text was not ${this.postedOrSaved}.`;
-        const advice = `Check it, then press ${this.box.view.postButtonLabel} again.`;
-        if (postedText === null) return { result: 'Refused', refusal: `${notPosted} ${advice}`, key: draft.key };
-        if (isSameText(postedText, draft.text)) return { result: 'Posted', refusal: '', key: newKey() };
-        return { result: 'Refused', refusal: `${notPosted} An earlier version was. ${advice}`, key: newKey() };
-    }
+/** @param {WritingBox} box @param {Press} press */
+function isStillWanted(box, press) {
+    const post = postOf(press);
 
-    /** @param {boolean} isStillWanted */
-    showUnreachable(isStillWanted) {
-        const { box } = this;
-        box.moveWaitingPostAboveBox();
-        if (!box.view.root.isConnected || !box.waiting.postInBox) return;
+    // After half an hour, the writer would not expect the post to go out.
+    if (isExpired(press)) return false;
 
-        const advice = isStillWanted
-            ? 'Keep this page open, and your text goes out when it is back'
-            : `Press ${box.view.postButtonLabel} to send this text`;
-        box.view.say(`Not ${this.postedOrSaved} yet: the hub can’t be reached. ${advice}.`);
-    }
+    // She replaced its text, perhaps to cancel it.
+    if (post.state === 'typedOver') return false;
 
-    /** A refused post above the box stays there, and later posts wait behind it. @param {WaitingPost} post @param {PostAnswer} answer */
-    blockQueue(post, answer) {
-        const warning = answer.result === 'Warned' ? answer.refusal : undefined;
-        post.draft = withWarning({ ...post.draft, key: answer.key }, warning);
-        this.box.waiting.queue.block(answer.refusal);
+    // She has corrected it in the box since her press, and has to press again to send the corrected text.
+    const hasNewerRevision = box.draft.current.revision !== post.draft.revision;
+    const isCorrected = post.state === 'inBox' && hasNewerRevision;
+    return !isCorrected;
+}
 
-        // If another post was pressed meanwhile, it now has to wait too.
-        this.box.moveWaitingPostAboveBox();
-    }
+/**
+ * Finds out whether an earlier try arrived, without sending the draft again. If none did, the post is treated as refused, so that
+ * the writer sees it and decides whether to send it.
+ * @param {WritingBox} box
+ * @param {Draft} draft
+ * @returns {Promise<PostAnswer>}
+ */
+async function askIfPosted(box, draft) {
+    const { isStillSending, postedText } = await call(box.composer, 'LookUpPost', draft.key);
+    if (isStillSending) return noAnswer;
 
-    /** The text stays in the box. @param {PostAnswer} answer */
-    showRefusalInBox(answer) {
-        const { draft, view } = this.box;
-        if (answer.result === 'Warned') draft.setWarning(answer.refusal);
-        if (answer.key !== draft.current.key) draft.change({ key: answer.key });
-        view.say(answer.refusal);
-    }
+    const notPosted = `This text was not ${box.postedOrSaved}.`;
+    const advice = `Check it, then press ${box.view.postButtonLabel} again.`;
+    if (postedText === null) return { result: 'Refused', refusal: `${notPosted} ${advice}`, key: draft.key };
+    if (isSameText(postedText, draft.text)) return { result: 'Posted', refusal: '', key: newKey() };
+    return { result: 'Refused', refusal: `${notPosted} An earlier version was. ${advice}`, key: newKey() };
+}
 
-    /** What the writer has typed or attached since her press stays, as her next draft. @param {Draft} posted @param {string} nextKey */
-    removeFromBox(posted, nextKey) {
-        const { box } = this;
-        const inBox = box.draft.current;
-        const newFiles = withoutFiles(inBox.files, posted.files);
-        if (inBox.text === posted.text) {
-            box.empty(nextKey);
-            if (newFiles.length) box.draft.change({ files: newFiles });
-            if (!box.settings.isEdit) box.view.fire('posted', { post: posted.key, isReply: isReply(posted) });
-        } else {
-            box.draft.change({ key: nextKey, files: newFiles });
-        }
+/**
+ * A post above the box that is refused stays there with its refusal, and blocks the posts behind it.
+ * @param {WritingBox} box
+ * @param {WaitingPost} post
+ * @param {PostAnswer} answer
+ */
+function blockQueue(box, post, answer) {
+    const warning = answer.result === 'Warned' ? answer.refusal : undefined;
+    post.draft = withWarning({ ...post.draft, key: answer.key }, warning);
+    box.waiting.queue.block(answer.refusal);
 
-        const wasChangedAfterPress = inBox.revision !== posted.revision;
-        const note = `Your text is ${this.postedOrSaved} as you submitted it, without your later changes.`;
-        box.view.say(wasChangedAfterPress ? note : '');
-    }
-
-    /** Another tab or device may have posted the box's draft. If text was added here, the box keeps it as a new draft. */
-    async emptyBoxIfPostedElsewhere() {
-        const { box } = this;
-        if (box.waiting.postInBox) return;
-
-        const { key } = box.draft.current;
-        const lookup = await call(box.composer, 'LookUpPost', key).catch(() => null);
-        if (!lookup?.postedText) return;
-
-        // During the call, the writer may have started another draft or pressed Post.
-        if (key !== box.draft.current.key || box.waiting.postInBox) return;
-
-        const { text, textAtPageLoad } = box.view;
-        const wasChangedHere = text !== textAtPageLoad;
-        const isAllPosted = postBeginsWith(lookup.postedText, text);
-        if (wasChangedHere && !isAllPosted) box.draft.change({ key: newKey() });
-        else box.empty(newKey());
-    }
+    // A later post that is still in the box is blocked too, so it joins the list above the box.
+    tryMovingPostAboveBox(box);
 }

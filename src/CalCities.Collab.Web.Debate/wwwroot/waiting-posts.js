@@ -1,4 +1,5 @@
 // The posts of one writing box that wait in its queue of presses until the hub has answered them.
+// A discussion's box for new posts has one queue, and the editor of each post has another.
 import { storageKeys } from './drafts.js';
 import { queueAt } from './press-queue.js';
 
@@ -8,7 +9,7 @@ import { queueAt } from './press-queue.js';
 /**
  * Where a waiting post is shown.
  *   inBox      It was just pressed, and its text is still in the box. At most one post is in this state.
- *   setAside   It has to wait longer, so it is listed above the box, and the writer can start the next one.
+ *   setAside   It is listed above the box, so that the writer can start the next one. It is sent when its turn comes.
  *   typedOver  It is listed above the box because the writer replaced its text. She may have meant to cancel it, so it is not sent
  *              again unless she asks for that.
  * @typedef {'inBox' | 'setAside' | 'typedOver'} PostState
@@ -18,8 +19,11 @@ import { queueAt } from './press-queue.js';
  * @typedef {object} WaitingPost
  * @property {PostState} state
  * @property {Draft} draft The draft as it was when the writer pressed Post.
- * @property {string} [audience] The readers that the page named then.
+ * @property {string} [audience] The group and readers that the page showed then. The hub refuses the post if they have changed.
  */
+
+/** In this queue, a press holds a waiting post. @param {Press} press @returns {WaitingPost} */
+export const postOf = press => press.command;
 
 /**
  * Converts a press that an earlier release stored to the current format. In the old format, only a post above the box had a `draft`.
@@ -40,7 +44,7 @@ function upgrade(press, draftInBox) {
 }
 
 /** @param {Press} press */
-const isInBox = press => press.command.state === 'inBox';
+const isInBox = press => postOf(press).state === 'inBox';
 
 export class WaitingPosts {
     /** @param {string} queueName Such as "member:thread". @param {Draft} draftInBox */
@@ -49,7 +53,10 @@ export class WaitingPosts {
         for (const press of this.queue.waiting) upgrade(press, draftInBox);
     }
 
-    get isEmpty() { return this.queue.waiting.length === 0; }
+    get hasNoPosts() { return this.queue.waiting.length === 0; }
+
+    /** A refused post above the box holds up the posts behind it. */
+    get hasRefusedPost() { return this.queue.isBlocked; }
 
     /** @returns {WaitingPost | undefined} */
     get postInBox() { return this.queue.waiting.find(isInBox)?.command; }
@@ -57,16 +64,16 @@ export class WaitingPosts {
     /** The drafts that are listed above the box, each with its refusal if it has one. */
     get postsAboveBox() {
         const presses = this.queue.waiting.filter(press => !isInBox(press));
-        return presses.map(press => ({ draft: press.command.draft, refusal: press.refusal }));
+        return presses.map(press => ({ draft: postOf(press).draft, refusal: press.refusal }));
     }
 
-    /** True if an edit of a post in this discussion is queued. An edit is stored under "<this queue's key>/<post id>". */
+    /** True if the editor of any post in this discussion has a queue stored. Its key is "<this key>/<post id>". */
     get hasUnsentEdit() { return storageKeys(`${this.queue.key}/`).length > 0; }
 
     /** True if this draft is the post in the box, and hasn't changed since the press. @param {Draft} draft */
     isQueuedUnchanged(draft) { return this.postInBox?.draft.revision === draft.revision; }
 
-    /** Has posts and the discussion's buttons, such as Agree, sent in the order in which they were pressed. @param {string} stream */
+    /** Keeps posts in order with the discussion's other presses, such as Agree or a stance. @param {string} stream */
     shareOrderWithButtonsOf(stream) {
         const buttonQueue = queueAt(stream);
         this.queue.pairedQueue = buttonQueue;
@@ -75,18 +82,22 @@ export class WaitingPosts {
 
     stopSharingOrder() {
         const buttonQueue = this.queue.pairedQueue;
-        if (buttonQueue?.pairedQueue === this.queue) buttonQueue.pairedQueue = null;
+        if (buttonQueue?.pairedQueue !== this.queue) return;
+
+        // A press may have been waiting behind a post.
+        buttonQueue.pairedQueue = null;
+        buttonQueue.deliver();
     }
 
     /** Queues a draft as the post in the box. @param {Draft} draft @param {string | undefined} audience @param {boolean} isEdit */
     add(draft, audience, isEdit) {
         this.dropPostInBox();
 
-        // The queue remembers the current page with each press, to lead the writer back there if she leaves before it is sent.
-        // An edit is never sent after its page was left, so it names no page.
-        const command = { state: 'inBox', draft, audience };
-        const press = isEdit ? { command, name: 'Your edit', page: '' } : { command, name: 'Your post' };
-        this.queue.add(press);
+        // A writer who leaves before her post is sent gets a link back to its page. An edit gets none, because a reloaded page
+        // doesn't send it: the post may have been edited elsewhere meanwhile.
+        const page = isEdit ? '' : location.pathname + location.search;
+        const name = isEdit ? 'Your edit' : 'Your post';
+        this.queue.add({ command: { state: 'inBox', draft, audience }, name, page });
     }
 
     /** @param {WaitingPost} post @param {PostState} state */
@@ -102,18 +113,19 @@ export class WaitingPosts {
     /** Removes a post from above the box, and returns its draft. Returns null if the post is being sent. @param {string | null} key */
     remove(key) {
         const { queue } = this;
-        const press = queue.waiting.find(one => one.command.draft.key === key);
+        const press = queue.waiting.find(one => postOf(one).draft.key === key);
         const isBeingSent = queue.isSending && press === queue.waiting[0];
         if (!press || isBeingSent) return null;
 
         queue.remove([press]);
-        return /** @type {Draft} */ (press.command.draft);
+        return postOf(press).draft;
     }
 
     /** Sends the refused post that blocks the queue again, to the readers that the page names now. @param {string | undefined} audience */
     sendRefusedAgain(audience) {
-        /** @type {WaitingPost} */
-        const post = this.queue.waiting[0].command;
+        const post = postOf(this.queue.waiting[0]);
+
+        // post-sender.js also refuses a post that she typed over. She has now asked for it, so it must not be refused for that again.
         post.state = 'setAside';
         post.audience = audience;
         this.queue.unblock();

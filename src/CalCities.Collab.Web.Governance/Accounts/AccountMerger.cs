@@ -10,11 +10,11 @@ namespace CalCities.Collab.Accounts;
 
 /// <summary>
 /// Merges one person's two accounts. The source account is closed only after everything has moved to the target account. Each move
-/// can be repeated, so a second request finishes a merge that stopped with the account still open.
+/// can be repeated, so a second request finishes a merge that was interrupted.
 /// </summary>
 internal sealed class AccountMerger(
     ICommandDispatcher dispatcher, IGrainFactory grains, LiveTopics topics, GroupQueries groups, MeetingQueries meetings,
-    ElectionQueries elections, IAccountBook accountBook, IAudit audit)
+    ElectionQueries elections, IAccountBook accountBook, IAudit audit, AuditQueries auditEntries)
 {
     private static readonly Actor.Program MergeProgram = new("merge-accounts");
 
@@ -27,8 +27,9 @@ internal sealed class AccountMerger(
         var sourceReading = await topics.Read(source.Member, by);
         var targetReading = await topics.Read(target.Member, by);
 
-        // A suspended account has no Profile. Kept is the profile that the account had before.
-        var sourceProfile = sourceReading.View?.Profile ?? sourceReading.View?.Kept;
+        // A suspended account has no Profile.
+        var profileBeforeSuspension = sourceReading.View?.Kept;
+        var sourceProfile = sourceReading.View?.Profile ?? profileBeforeSuspension;
         var targetProfile = targetReading.View?.Profile;
         if (sourceProfile is null || targetProfile is null)
             return plan;
@@ -60,7 +61,7 @@ internal sealed class AccountMerger(
         if (councilRefusal is not null)
             return councilRefusal;
 
-        // A closed account can't be merged again, so from here on the work goes on even if the browser has left.
+        // From here on, the work goes on even if the browser has left.
         var close = new MemberCommand.MergeInto(plan.Target.Member);
         var closingRefusal = await Send(plan.Source.Member, close, request, CancellationToken.None);
         if (closingRefusal is not null)
@@ -68,6 +69,18 @@ internal sealed class AccountMerger(
 
         await FinishMerge(plan, request.By);
         return null;
+    }
+
+    /// <summary>Finishes a merge that stopped after its source account was closed. A finished one is in the audit.</summary>
+    public async Task FinishIfInterrupted(MergePlan plan, Viewer by)
+    {
+        if (!MemberRights.Manage.Allows(Relations.Of(by.Profile)))
+            return;
+
+        var merges = await auditEntries.Before(null, action: AuditActions.AccountsMerged);
+        var isFinished = merges.Any(entry => entry.Detail.StartsWith(DescribeMerge(plan), StringComparison.Ordinal));
+        if (!isFinished)
+            await FinishMerge(plan, by);
     }
 
     private async Task<ImmutableArray<GroupView>> GroupsOf(MemberId member, Viewer? by)
@@ -209,9 +222,11 @@ internal sealed class AccountMerger(
             await accountBook.Save([(into, email)]);
 
         var seats = plan.Groups.Select(group => DescribeSeat(group, from)).DefaultIfEmpty("none");
-        var detail = $"{from} into {into}. Seats that it still held: {string.Join(", ", seats)}.";
+        var detail = $"{DescribeMerge(plan)} Seats that it still held: {string.Join(", ", seats)}.";
         await audit.Note(by.Member.Value, AuditActions.AccountsMerged, detail);
     }
+
+    private static string DescribeMerge(MergePlan plan) => $"{plan.Source.Member} into {plan.Target.Member}.";
 
     private static string DescribeSeat(GroupView group, MemberId member)
     {

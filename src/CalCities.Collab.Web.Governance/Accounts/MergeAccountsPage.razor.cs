@@ -60,8 +60,15 @@ public sealed partial class MergeAccountsPage
 
     private async Task Merge(MergeInput form)
     {
-        if (plan is null || plan.Source.MergedInto is not null)
+        if (plan is null)
             return;
+
+        // The form was sent again, as after a lost answer.
+        if (plan.Source.MergedInto is not null)
+        {
+            await Merger.FinishIfInterrupted(plan, Viewer!);
+            return;
+        }
 
         var request = new MergeRequest(Viewer!, Http.User.Caller(), IdOf) { CouncilChoice = ParseCouncilChoice(form.Seat) };
         var refusal = await Merger.Merge(plan, request, Http.RequestAborted);

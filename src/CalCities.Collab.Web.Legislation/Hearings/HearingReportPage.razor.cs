@@ -96,6 +96,10 @@ public sealed partial class HearingReportPage : LiveComponent
         if (!Hearing.IsWellFormed)
             return;
 
+        // Another hearing's page starts without a bill on its desk.
+        if (watch?.Stream != Hearing.Stream)
+            deskBill = null;
+
         var day = Hearing.Day;
         legislature = await Watch(LegislatureId.California);
         watch = await Watch(Hearing);

@@ -2,7 +2,10 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings.Floor;
 
-/// <summary>A member's last ballot and last objection, if the hub refused them. <see cref="MissedPressNote"/> shows them.</summary>
+/// <summary>
+/// A member's presses that missed their vote because the hub refused them: her last ballot, and her last objection. An objection turns
+/// a vote by consent or by voice into a roll call. <see cref="MissedPressNote"/> shows both. Commands name a vote by its number.
+/// </summary>
 public sealed class MissedPresses
 {
     private RefusedBallot? ballot;
@@ -10,16 +13,16 @@ public sealed class MissedPresses
     /// <summary>A refused objection is still shown after the meeting moves on, which is the usual reason for the refusal.</summary>
     private RefusedObjection? objection;
 
-    /// <summary>Notes what came of a command. Only ballots and objections are noted.</summary>
-    public void Note(ICommand command, Refusal? refusal, MeetingView view)
+    /// <summary>Remembers a refused ballot or objection, and forgets it when a later one is recorded.</summary>
+    public void RecordOutcome(ICommand command, Refusal? refusal, MeetingView view)
     {
         if (view.Session is not { } session)
             return;
 
         if (command is MeetingCommand.Cast cast)
-            ballot = refusal is null ? null : new RefusedBallot(cast, refusal, session.Votes.LastVote);
+            ballot = refusal is null ? null : new RefusedBallot(cast, refusal, LatestVoteNumber: session.Votes.LastVote);
         if (command is MeetingCommand.Object objected)
-            objection = refusal is null ? null : new RefusedObjection(objected.Vote, refusal);
+            objection = refusal is null ? null : new RefusedObjection(VoteNumber: objected.Vote, refusal);
         ForgetWhatIsSettled(view);
     }
 
@@ -30,23 +33,23 @@ public sealed class MissedPresses
 
         if (ballot is not null && IsSettled(ballot, view, session))
             ballot = null;
-        if (objection is not null && IsObjectionMoot(session, objection.Vote))
+        if (objection is not null && IsObjectionMoot(session, objection.VoteNumber))
             objection = null;
     }
 
     public void DismissObjection() => objection = null;
 
     /// <summary>
-    /// The member's refused ballot, and the ballot that the hub kept for her seat. The page asks her which one she wants.
+    /// The member's refused ballot, and the other ballot that is recorded for her seat. The page asks her which one she wants.
     /// Null unless there is such a pair and the vote is still open.
     /// </summary>
-    public (MeetingCommand.Cast Pressed, Ballot Standing)? BallotInDoubt(MeetingView view)
+    public (MeetingCommand.Cast Pressed, Ballot Recorded)? BallotInDoubt(MeetingView view)
     {
-        if (ballot is null || !LostToOtherBallot(ballot) || !IsVoteOpen(view, ballot.Cast))
+        if (ballot is not { LostToOtherBallot: true } || !IsOpen(view.Session, ballot.VoteNumber))
             return null;
 
-        var standing = view.BallotOf(ballot.Cast.Vote, ballot.Cast.Seat);
-        return standing is null ? null : (ballot.Cast, standing);
+        var recorded = view.BallotOf(ballot.VoteNumber, ballot.Cast.Seat);
+        return recorded is null ? null : (ballot.Cast, recorded);
     }
 
     public string? BallotSentence(MeetingView view)
@@ -54,18 +57,17 @@ public sealed class MissedPresses
         if (ballot is null)
             return null;
 
-        var didOtherBallotCount = LostToOtherBallot(ballot) && !IsVoteOpen(view, ballot.Cast);
+        var didOtherBallotCount = ballot.LostToOtherBallot && !IsOpen(view.Session, ballot.VoteNumber);
         var reason = didOtherBallotCount ? "Your other vote counted." : ballot.Why.Sentence;
-        return $"Your “{MeetingWords.Of(ballot.Cast.Choice)}” on vote {ballot.Cast.Vote} was not recorded. {reason}";
+        return $"Your “{MeetingWords.Of(ballot.Cast.Choice)}” on vote {ballot.VoteNumber} was not recorded. {reason}";
     }
 
     public string? ObjectionSentence(Session session)
     {
-        if (objection is null)
+        if (objection is not var (voteNumber, why))
             return null;
 
-        var (voteNumber, why) = objection;
-        var wasVoiceVote = session.Votes.ResultOf(voteNumber) is { Vote.Method: VoteMethod.Voice };
+        var wasVoiceVote = session.Votes.ResultOf(voteNumber)?.Vote.Method == VoteMethod.Voice;
         var name = wasVoiceVote ? "demand for a roll call" : "objection";
         var cameTooLate = why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow;
         if (!cameTooLate)
@@ -75,32 +77,37 @@ public sealed class MissedPresses
             + "Tell the chair, who can void that vote until other business begins. After that, move to reconsider it.";
     }
 
-    /// <summary>A refusal no longer matters once the seat's ballot says the same, or another vote has begun.</summary>
+    /// <summary>A refusal no longer matters once the seat's recorded ballot says the same, or another vote has begun.</summary>
     private static bool IsSettled(RefusedBallot refused, MeetingView view, Session session)
     {
-        var standing = view.BallotOf(refused.Cast.Vote, refused.Cast.Seat);
-        var hasSameChoice = standing?.Choice == refused.Cast.Choice;
-        var hasAnotherVoteBegun = refused.LastVoteWhenRefused != session.Votes.LastVote;
+        var recorded = view.BallotOf(refused.VoteNumber, refused.Cast.Seat);
+        var hasSameChoice = recorded?.Choice == refused.Cast.Choice;
+        var hasAnotherVoteBegun = session.Votes.LastVote != refused.LatestVoteNumber;
         return hasSameChoice || hasAnotherVoteBegun;
     }
 
-    /// <summary>True if someone else's objection brought the roll call, or the vote was voided or reconsidered.</summary>
+    /// <summary>True if someone else's objection brought the roll call, or the vote's result no longer counts.</summary>
     private static bool IsObjectionMoot(Session session, int voteNumber)
     {
-        var isRollBeingCalled = session.Vote is { Method: VoteMethod.RollCall } open && open.Vote == voteNumber;
-        if (isRollBeingCalled)
-            return true;
+        if (IsOpen(session, voteNumber))
+            return session.Vote!.Method == VoteMethod.RollCall;
+        if (session.Votes.ResultOf(voteNumber) is not { } result)
+            return false;
 
-        var result = session.Votes.ResultOf(voteNumber);
-        return result is { Vote.Method: VoteMethod.RollCall } or { Stands: false };
+        var wasVoidedOrReconsidered = !result.Stands;
+        return result.Vote.Method == VoteMethod.RollCall || wasVoidedOrReconsidered;
     }
 
-    /// <summary>True if the seat has a ballot that this page hadn't seen at the press, so that the hub kept that one.</summary>
-    private static bool LostToOtherBallot(RefusedBallot refused) => refused.Why == MeetingRefusals.BallotStands;
+    private static bool IsOpen(Session? session, int voteNumber) => session?.Vote is { Vote: var openNumber } && openNumber == voteNumber;
 
-    private static bool IsVoteOpen(MeetingView view, MeetingCommand.Cast cast) => view.Session?.Vote?.Vote == cast.Vote;
+    /// <param name="LatestVoteNumber">The meeting's latest vote when the refusal came.</param>
+    private sealed record RefusedBallot(MeetingCommand.Cast Cast, Refusal Why, int LatestVoteNumber)
+    {
+        public int VoteNumber => Cast.Vote;
 
-    private sealed record RefusedBallot(MeetingCommand.Cast Cast, Refusal Why, int LastVoteWhenRefused);
+        /// <summary>True if the seat had a ballot that this page hadn't seen at the press, so that the hub kept that one.</summary>
+        public bool LostToOtherBallot => Why == MeetingRefusals.BallotStands;
+    }
 
-    private sealed record RefusedObjection(int Vote, Refusal Why);
+    private sealed record RefusedObjection(int VoteNumber, Refusal Why);
 }

@@ -88,7 +88,7 @@ export function storedDraft(key) {
     const tab = tabDraft(key), copy = deviceCopy(key);
 
     /** Leaves the draft to this tab alone. A copy that another tab has written since stays. */
-    function removeCopy() {
+    function removeDeviceCopy() {
         if (JSON.stringify(copy.read()) === JSON.stringify(tab.read())) copy.remove();
     }
 
@@ -105,8 +105,8 @@ export function storedDraft(key) {
             if (isStored) copy.write(value);
             return isStored;
         },
-        remove() { removeCopy(); tab.remove(); },
-        removeCopy,
+        remove() { removeDeviceCopy(); tab.remove(); },
+        removeDeviceCopy,
     };
 }
 

@@ -115,6 +115,7 @@ export class PressQueue {
     /** @param {Press[]} presses */
     remove(presses) {
         this.waiting = this.waiting.filter(press => !presses.includes(press));
+        if (!this.waiting.length) this.isStalled = false;
         this.save();
     }
 

@@ -4,8 +4,8 @@
 //   data-name            on a button: what messages call its press, such as "Your vote of Yes"
 //   data-stream          on a button or an ancestor: the stream that the command goes to
 //   data-press-subject   on a button or an ancestor: what the press is about, such as "post-p1"
-//   data-seen            on an ancestor: how many recorded choices this markup shows, such as the stream's version or a seat's count
-//                        of ballots. The hub uses it to keep a late press from overriding a newer choice.
+//   data-seen            on an ancestor: a number that says how up to date this markup is. It is sent with the press, so that the
+//                        hub can refuse a delayed press if the person has made a newer choice, as on another device.
 //   data-last-only       on an ancestor: a new press replaces all waiting presses
 //   data-several         on an ancestor: more than one of its buttons can be chosen at a time
 // A button is "chosen" while it has aria-pressed="true", like the Yes of someone who has voted Yes.
@@ -34,18 +34,20 @@ function nameOf(button) {
 function enqueue(button) {
     // Pressing a chosen button undoes it, if the button can be undone.
     const undoCommand = isChosenAfterWaitingPresses(button) ? button.dataset.undo : undefined;
-    const source = undoCommand || button.dataset.press || '';
+    const commandJson = undoCommand || button.dataset.press || '';
     const stream = closestData(button, 'stream');
     const subject = closestData(button, 'press-subject');
     const seen = Number(closestData(button, 'seen'));
 
-    // The button's data-press has the command's kind and fields. This is the whole message, as Press.cs reads it.
-    const message = { id: newId(), stream, subject, seen, ...JSON.parse(source) };
+    // Press.cs reads what is sent.
+    const { kind, command: fields } = JSON.parse(commandJson);
+    const toSend = { id: newId(), stream, subject, seen, kind, command: fields };
 
     const queue = queueAt(stream);
     const replacesWaiting = !!button.closest('[data-last-only]');
-    queue.add({ command: message, name: nameOf(button), subject, source }, { replacesWaiting });
+    queue.add({ command: toSend, name: nameOf(button), subject, source: commandJson }, { replacesWaiting });
 
+    // A queue normally sends over the circuit. Until the page has one, the queue has no sender, and gets one that uses HTTP.
     const isOnFirstLook = !!button.closest('#first-look');
     if (isOnFirstLook && !queue.hasSender) deliverByHttp(stream, showRecordedOnFirstLook);
 }

@@ -1,5 +1,7 @@
 // Finds a button's waiting presses, and shows that they wait: the button gets aria-busy, and the element below it that has
-// data-part="unanswered", if there is one, says so in words. presses.js explains the buttons' data attributes.
+// data-part="unanswered", if there is one, says so in words.
+// A button's data-press is its command, and its data-undo, if it has one, is the command that it sends while it is chosen (aria-pressed).
+// A press's `source` is the one of those two that it was made from.
 import { setText } from './notes.js';
 import { queueAt, resendEveryMs } from './press-queue.js';
 
@@ -14,13 +16,13 @@ export const closestData = (element, name) => element.closest(`[data-${name}]`)?
 /** @param {Element} button */
 const queueOf = button => queueAt(closestData(button, 'stream'));
 
-/** A press's `source` is the data-press or data-undo that it was made from. @param {HTMLElement} button @param {Press} press */
+/** @param {HTMLElement} button @param {Press} press */
 export function isPressOf(button, press) {
     const commands = [button.dataset.press, button.dataset.undo];
     return !!press.source && commands.includes(press.source);
 }
 
-/** The last waiting press that decides whether a button is chosen. @param {HTMLElement} button */
+/** The newest waiting press that will change this button once it is recorded. @param {HTMLElement} button */
 function waitingPressFor(button) {
     const waiting = queueOf(button).waiting;
     if (!waiting.length) return undefined;
@@ -28,7 +30,7 @@ function waitingPressFor(button) {
     const subject = closestData(button, 'press-subject');
     const onSubject = waiting.filter(press => press.subject === subject);
 
-    // Among buttons that work like radio buttons, a press on any of them decides this one too.
+    // Choosing one of Yes, No and Abstain unchooses the others. Under data-several, each button is independent, like a checkbox.
     const isLikeRadioButton = button.hasAttribute('aria-pressed') && !button.closest('[data-several]');
     if (isLikeRadioButton) return onSubject.at(-1);
     return onSubject.findLast(press => isPressOf(button, press));
@@ -40,14 +42,14 @@ export function isChosenAfterWaitingPresses(button) {
     return press ? press.source === button.dataset.press : button.ariaPressed === 'true';
 }
 
-/** True if a press of this button waits, and the page doesn't show its effect yet. @param {HTMLElement} button */
+/** True if this button was pressed, and the page doesn't show that yet. @param {HTMLElement} button */
 function isWaiting(button) {
     const press = waitingPressFor(button);
     if (!press) return false;
 
-    // What the page doesn't show yet is the undoing of a chosen button, or else the button's own command.
-    const canBeUndone = button.ariaPressed === 'true' && !!button.dataset.undo;
-    return press.source === (canBeUndone ? button.dataset.undo : button.dataset.press);
+    const isShownChosen = button.ariaPressed === 'true';
+    if (isShownChosen && button.dataset.undo) return press.source === button.dataset.undo;
+    return press.source === button.dataset.press;
 }
 
 /** @param {HTMLElement} line The line below a ballot's buttons. */

@@ -104,6 +104,35 @@ public sealed class WaitingPostsTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_post_behind_a_stance_goes_out_although_an_earlier_post_stalled_and_was_taken_back()
+    {
+        var thread = await SmallDemo.OpenThread(hub.Address, "After a post was taken back");
+        await using var writer = await chromium.VisitThread(hub.Address, "eq-member-37", thread, new(390, 844));
+        await writer.SendsPresses();
+        await SetConnection(writer, "show");
+        await writer.WritingBox().FillAsync("It helps small cities.");
+        await writer.PostButton().ClickAsync();
+        await Press(writer, "Take back");
+        await SetConnection(writer, "hide");
+
+        // Both happen in one turn of the browser, so the post has to wait for the stance.
+        await Button(writer, "Support").EvaluateAsync(
+            """
+            async button => {
+                const { boxAround } = await import('./composer.js');
+                const box = boxAround(document.querySelector('.dock .composer'));
+                clearTimeout(box.waiting.queue.retryTimer);
+                button.click();
+                for (const pressedAt = Date.now(); Date.now() === pressedAt;);
+                box.post();
+            }
+            """);
+
+        await Expect(writer.Posts().Locator(".words")).ToHaveTextAsync("It helps small cities.");
+        await writer.Leave();
+    }
+
+    [Fact]
     public async Task A_post_that_waits_between_two_stances_is_marked_with_the_first()
     {
         var thread = await SmallDemo.OpenThread(hub.Address, "A change of mind without a connection");

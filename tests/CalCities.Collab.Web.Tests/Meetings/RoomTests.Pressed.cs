@@ -20,7 +20,7 @@ public sealed partial class RoomTests
         var open = VoteOpen(TallyPolicy.Live);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
 
-        missed.Note(Pressing.CommandOf(card.Find(".ballots .red"))!, MeetingRefusals.NoSuchVote, View(open));
+        missed.RecordOutcome(Pressing.CommandOf(card.Find(".ballots .red"))!, MeetingRefusals.NoSuchVote, View(open));
         var kept = MissedNote(open);
         Assert.EndsWith(MeetingRefusals.NoSuchVote.Sentence, kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal("Your vote isn’t recorded yet.", Words(card.Find(".receipt")));
@@ -43,7 +43,7 @@ public sealed partial class RoomTests
     {
         var entered = Do(Do(VoteOpen(tally), Ben, Votes(Ben, Choice.Yes)), Clerk, Votes(Ana, Choice.No));
 
-        missed.Note(Votes(Ana, Choice.Yes), MeetingRefusals.BallotStands, View(entered));
+        missed.RecordOutcome(Votes(Ana, Choice.Yes), MeetingRefusals.BallotStands, View(entered));
 
         var note = MissedNote(entered);
         Assert.Equal("Is your vote No or Yes? You pressed Yes here, and No was entered for you. No stands until you answer.",

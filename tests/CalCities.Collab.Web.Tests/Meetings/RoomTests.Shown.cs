@@ -80,7 +80,7 @@ public sealed partial class RoomTests
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
         var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]");
 
-        missed.Note(Live.Presses.Pressing.CommandOf(pressed)!, MeetingRefusals.NoSuchVote, View(asked));
+        missed.RecordOutcome(Live.Presses.Pressing.CommandOf(pressed)!, MeetingRefusals.NoSuchVote, View(asked));
         var adopted = Do(asked.At(By.Start.AddHours(1)), Chair, new MeetingCommand.CloseVote(1));
         var recess = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Recess, new(null, "", "")) { SecondedBy = Ben.Member };
         var next = Do(Do(adopted, Clerk, recess), Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
@@ -100,7 +100,7 @@ public sealed partial class RoomTests
             meeting = Do(meeting, voter, new MeetingCommand.Cast(1, voter.Member, Choice.Yes, 1));
         var closed = View(Do(meeting, Chair, new MeetingCommand.CloseVote(1)));
 
-        missed.Note(new MeetingCommand.Object(1, Ana.Member), MeetingRefusals.NoSuchVote, closed);
+        missed.RecordOutcome(new MeetingCommand.Object(1, Ana.Member), MeetingRefusals.NoSuchVote, closed);
 
         Assert.Null(missed.ObjectionSentence(closed.Session!));
     }

@@ -137,7 +137,7 @@ public sealed partial class RoomTests
     {
         var open = VoteOpen(TallyPolicy.Live);
         var (model, view) = (new MeetingModel(new("june"), (_, _) => answer.Task, () => { }), View(open));
-        var sources = new MeetingSources(new(Ana.Member, Ana.Profile), LiveState.Live, IsHere: true);
+        var sources = new MeetingSources(new(Ana.Member, Ana.Profile), LiveState.Live, IsBrowserConnected: true);
         model.Show(view, sources, [], By.Start);
         var floor = model.RoomIgnoringBallots;
 

@@ -28,5 +28,5 @@ internal static class HeadRules
     }
 
     public static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>
-        ThreadRights.EditHead.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, book.OpenedBy));
+        ThreadRights.EditHead.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, book.OpenedBy));
 }

@@ -25,7 +25,7 @@ internal static class PostRules
             ?? AttachmentRules.Validate(c.Attachments)
             ?? WithholdingRules.ValidateAttaching(book, c.Attachments)
             ?? PassageRules.Validate(book, c.Passage, context)
-            ?? ThreadDecider.ValidateNotAddressingOwnCouncil(context, AddressedMembers(book, c, mentioned));
+            ?? OwnCouncilRules.ValidateNotAddressing(context, AddressedMembers(book, c, mentioned));
         if (refusal is not null)
             return refusal;
 
@@ -64,7 +64,7 @@ internal static class PostRules
             return refusal;
 
         // The new text addresses everyone whom it mentions, so the open-meeting rule applies to all of them.
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, mentioned) is { } addressesOwnCouncil)
+        if (OwnCouncilRules.ValidateNotAddressing(context, mentioned) is { } addressesOwnCouncil)
             return addressesOwnCouncil;
         return new ThreadEvent.Edited(c.Id, body, [.. keptMentions, .. ToMentions(newlyMentioned, context)]) { Stance = c.Stance };
     }

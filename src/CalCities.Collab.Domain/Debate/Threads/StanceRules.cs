@@ -34,7 +34,7 @@ internal static class StanceRules
             return ThreadRefusals.TooManyAgreements;
 
         // Under the open-meeting law, agreeing with a member of one's own council counts as discussing the matter with her.
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [post.Author]) is { } refusal)
+        if (OwnCouncilRules.ValidateNotAddressing(context, [post.Author]) is { } refusal)
             return refusal;
         return new ThreadEvent.Agreed(command.Id, ThreadDecider.BylineOf(book, by));
     }

@@ -48,20 +48,11 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var decision = DecideForPerson(state, command, by, context);
         if (decision.Refusal is not null)
             return decision;
+        if (ValidateSpeaking(state, command, decision, by, context) is { } mayNotSpeak)
+            return mayNotSpeak;
 
-        // A member may add nothing while she is recused, or if it would reveal her private membership of a caucus. Both validators
-        // let a command pass that only takes something back. Whether a command empties her poll answer shows only in its event.
-        var emptiesPollAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
-        if (!decision.Events.IsEmpty && !emptiesPollAnswer)
-        {
-            var refusal = RecusedWriters.Validate(state, command, by, context)
-                ?? HiddenMembershipRules.Validate(state, command, by, context);
-            if (refusal is not null)
-                return refusal;
-        }
-
-        // A press in a browser can arrive after a later press, and must not undo the later one.
-        // Only commands that were queued in a browser say what their page knew.
+        // A button's press waits in the browser's queue, so it can arrive after a later one, which it must not undo. Its command says
+        // which version of the thread the page had shown. Commands from elsewhere say nothing.
         var isPress = command.KnownAtPress is not null;
         if (isPress && state is not DiscussionThread.Unopened)
             return ChoiceRules.RefuseIfSuperseded(BookOf(state), command, by, decision);
@@ -71,22 +62,6 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded) => ThreadFold.After(state, recorded);
 
     public static Fact? GetFact(DiscussionThread state) => state is DiscussionThread.Unopened ? null : BookOf(state).About;
-
-    /// <summary>
-    /// Refuses to reply to, quote, mention or agree with a member of the actor's own council (docs/domain/open-meetings.md). In a
-    /// group that only warns, the refusal is a warning, and the command passes once she has acknowledged it.
-    /// </summary>
-    internal static Refusal? ValidateNotAddressingOwnCouncil(DecisionContext context, ImmutableArray<MemberId> addressed)
-    {
-        foreach (var member in addressed)
-        {
-            var isOnSameCouncil = context.IsColleague(member, out var isOnlyWarning);
-            if (isOnSameCouncil)
-                return isOnlyWarning ? ThreadRefusals.AnswersFellowWarning : ThreadRefusals.AnswersFellow;
-        }
-
-        return null;
-    }
 
     /// <summary>The name, office, city and role under which a person appears in this thread's group.</summary>
     internal static Byline BylineOf(ThreadBook book, Actor.Person by) => Byline.Of(by.Profile, book.About.Group);
@@ -133,7 +108,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.RemoveCondition c => ConditionRules.Remove(book, c, by),
             ThreadCommand.RemoveAttachment c => AttachmentRules.Remove(book, c, by),
 
-            // A thread's head is its title and its readers. A repair moves it to another bill or group, or takes it out of the lists.
+            // These correct a thread that was started with the wrong title, readers, bill or group, or by mistake.
             ThreadCommand.Retitle c => HeadRules.Retitle(book, c, by),
             ThreadCommand.SetReaders c => HeadRules.SetReaders(book, c, by),
             ThreadCommand.SetBill c => RepairRules.SetBill(book, c, by, context),
@@ -142,7 +117,10 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             ThreadCommand.Remove { OnlyIfUnused: true } when HaveOthersTakenPart(book) => RepairRefusals.NotEmpty,
             ThreadCommand.Remove => RepairRules.Remove(state, by),
 
+            // The chair ends her request that all members answer a poll or a proposed motion.
             ThreadCommand.StopAsking c => AskingRules.Stop(book, c, by),
+
+            // Withholding keeps a post's text from everyone. One person requests it, and a second decides.
             ThreadCommand.RequestWithholding c => WithholdingRules.Request(book, c, by),
             ThreadCommand.DecideWithholding c => WithholdingRules.Decide(book, c, by),
 
@@ -185,6 +163,18 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         };
     }
 
+    /// <summary>A member may add nothing while she is recused, or if that would reveal her private membership of a caucus.</summary>
+    private static Refusal? ValidateSpeaking(
+        DiscussionThread state, ThreadCommand command, Decision<ThreadEvent> decision, Actor.Person by, DecisionContext context)
+    {
+        var recordsNothing = decision.Events.IsEmpty;
+        var onlyClearsHerPollAnswer = decision.Events is [ThreadEvent.PollAnswered { Picks.IsEmpty: true }];
+        if (recordsNothing || onlyClearsHerPollAnswer)
+            return null;
+
+        return RecusedWriters.Validate(state, command, by, context) ?? HiddenMembershipRules.Validate(state, command, by, context);
+    }
+
     /// <summary>Someone who may not read a thread is not told that it exists.</summary>
     private static Refusal? ValidateAccess(ThreadBook book, bool isClosed, ThreadCommand command, Actor.Person by)
     {
@@ -209,6 +199,6 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         return null;
     }
 
-    /// <summary>Taking part means writing, answering or taking a stance. The thread's starter doesn't count.</summary>
+    /// <summary>ThreadFold says what counts as taking part. The thread's starter doesn't count.</summary>
     private static bool HaveOthersTakenPart(ThreadBook book) => book.Participants.Any(member => member != book.OpenedBy.Value);
 }

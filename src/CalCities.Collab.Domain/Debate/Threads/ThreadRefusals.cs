@@ -50,10 +50,10 @@ public static class ThreadRefusals
     public static readonly Refusal NoStance = new("NoStance", "Only this group's members can take a stance. Post without a stance.");
     public static readonly Refusal NotASide = new("NotASide",
         "Choose Support, If amended, Oppose or no stance. To ask a question, or to turn one into a stance, write a new post.");
-    public static readonly Refusal AnswersFellow = new("AnswersFellow",
+    public static readonly Refusal AddressesOwnCouncil = new("AnswersFellow",
         "This replies to a member of your own council or commission, which the open-meeting law (Gov. Code 54952.2) restricts outside a noticed meeting. "
         + "Say it to the whole discussion without replying, quoting, naming or agreeing, or at a noticed meeting.");
-    public static readonly Refusal AnswersFellowWarning = new("AnswersFellowWarning",
+    public static readonly Refusal AddressesOwnCouncilWarning = new("AnswersFellowWarning",
         "This replies to a member of your own council or commission. The open-meeting law (Gov. Code 54952.2) bars a majority from deliberating by messages. "
         + "Say it to the whole discussion instead, or acknowledge this and continue.");
 

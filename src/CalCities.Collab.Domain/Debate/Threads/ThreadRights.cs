@@ -122,7 +122,7 @@ public sealed class ThreadRights : IRights
     ];
 
     /// <summary>Who someone is to a thing in a group's thread that the owner wrote: the kinds to ask a row with.</summary>
-    public static ActorKinds To(MemberId member, Profile profile, GroupId group, MemberId owner) =>
+    public static ActorKinds RolesOf(MemberId member, Profile profile, GroupId group, MemberId owner) =>
         profile.To(group) | (member == owner ? ActorKinds.Oneself : ActorKinds.Nobody);
 
     public static bool MayRead(Profile profile, GroupId group, Readers readers) =>

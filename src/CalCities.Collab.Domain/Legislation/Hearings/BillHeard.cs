@@ -20,8 +20,8 @@ public sealed record BillHeard(
     /// <summary>Null while there is no result.</summary>
     public HearingOutcome? Outcome { get; init; }
 
-    /// <summary>The outcome that the bill's followers were last notified of.</summary>
-    public ToldOutcome? LastNotified { get; init; }
+    /// <summary>The latest confirmed result, or correction of one, that is news to the bill's followers.</summary>
+    public OutcomeNews? LatestNews { get; init; }
 
     /// <summary>The legislators' votes as reporters have entered them.</summary>
     public ImmutableArray<RollMark> Marks { get; init; } = [];
@@ -110,21 +110,6 @@ public sealed record BillHeard(
         new(bill, number, Item: null, ScheduleStatus: null, HistoryStatus: null, StaffStatus: null,
             MovedTo: null, Reports: [], Record: null);
 
-    /// <summary>The bill after one source has given its status.</summary>
-    internal BillHeard ListedBy(ListSource source, ListedBill listed)
-    {
-        var status = listed.Says; // What this one source says of the bill.
-        var placed = this with { Item = listed.Item ?? Item, MovedTo = listed.MovedTo ?? MovedTo };
-        return source switch
-        {
-            ListSource.Extract => placed with { ScheduleStatus = status, StaffStatus = StaffStatusAfter(ScheduleStatus, status) },
-            ListSource.History => placed with { HistoryStatus = status, StaffStatus = StaffStatusAfter(HistoryStatus, status) },
-
-            // The remaining source is league staff.
-            _ => placed with { StaffStatus = status },
-        };
-    }
-
     internal BillHeard WithReportChanged(int number, Func<HearingReport, HearingReport> change) =>
         this with { Reports = [.. Reports.Select(report => report.Number == number ? change(report) : report)] };
 
@@ -140,13 +125,6 @@ public sealed record BillHeard(
 
     private HearingReport? LastOf(Func<MomentKind, bool> isWanted) =>
         Reports.LastOrDefault(report => report.TakenBackBy is null && isWanted(report.Moment.Kind));
-
-    /// <summary>If staff said that the bill will be heard, and the Legislature then calls it off, staff's status is outdated.</summary>
-    private HearingStatus? StaffStatusAfter(HearingStatus? legislatureBefore, HearingStatus legislatureNow)
-    {
-        var isNewlyCalledOff = legislatureNow != HearingStatus.Set && legislatureNow != legislatureBefore;
-        return StaffStatus == HearingStatus.Set && isNewlyCalledOff ? null : StaffStatus;
-    }
 }
 
 /// <summary>A report from the room.</summary>

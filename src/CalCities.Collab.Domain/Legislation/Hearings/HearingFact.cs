@@ -10,7 +10,7 @@ public sealed record HearingFact(TimeOnly? Clock, ImmutableArray<HearingDecision
         [.. view.Bills.Select(DecisionOn).OfType<HearingDecision>()]);
 
     private static HearingDecision? DecisionOn(BillHeard bill) =>
-        HearingDecision.Of(bill.Bill, bill.LastNotified?.Outcome, ReportedAt(bill));
+        HearingDecision.Of(bill.Bill, bill.LatestNews?.Outcome, ReportedAt(bill));
 
     private static DateTimeOffset? ReportedAt(BillHeard bill) =>
         bill.Reports.LastOrDefault(entry => entry is { IsConfirmed: true, TakenBackBy: null } && BillHeard.IsResult(entry.Moment.Kind))?.At;

@@ -2,17 +2,21 @@ using CalCities.Collab.BillNumbers;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>What each event does to a <see cref="HearingView"/>, in the grain and on every host that shows the hearing.</summary>
+/// <summary>
+/// What each event does to a <see cref="HearingView"/>, in the grain and on every host that shows the hearing. Stored events keep two
+/// older words: a report's number is its Entry, and a report that is taken back is Struck.
+/// </summary>
 internal static class HearingFold
 {
     public static HearingView After(HearingView view, Recorded<HearingEvent> recorded) => recorded.Event switch
     {
+        // The Legislature's schedule gives the committee's name, and the hearing's times and rooms.
         HearingEvent.Announced e => view with { Committee = HearingView.FirstNonEmpty(e.Committee, view.Committee), Sittings = e.Sittings },
 
         // Staff have corrected the hearing's time or room, or canceled it.
-        HearingEvent.Arranged e => view with { StaffArrangement = e.Words },
+        HearingEvent.Arranged { Words: var arrangement } => view with { StaffArrangement = arrangement },
 
-        // Rearranged only triggers notices. The new time or room is in the event that was recorded with it.
+        // This follows an Announced or Arranged event that changed the time or room. It only triggers notices.
         HearingEvent.Rearranged => view,
 
         HearingEvent.Listed e => Listed(view, e),
@@ -39,28 +43,10 @@ internal static class HearingFold
     private static HearingView Listed(HearingView view, HearingEvent.Listed e)
     {
         var unchanged = view.Bills.Where(known => e.Bills.All(listed => listed.Bill != known.Bill));
-        var changed = e.Bills.Select(listed => BillAfterListing(view, e.Source, listed));
+        var changed = from listed in e.Bills
+                      let before = FindOrCreate(view, listed.Bill, billNumber: listed.Number)
+                      select BillListingFold.After(before, e.Source, listed, view.IsCancelled);
         return view with { Bills = InFileOrder(unchanged.Concat(changed)) };
-    }
-
-    private static BillHeard BillAfterListing(HearingView view, ListSource source, ListedBill listed)
-    {
-        var before = FindOrCreate(view, listed.Bill, listed.Number);
-        var after = before.ListedBy(source, listed);
-
-        // The event also has the status that the decider gave the bill. In a canceled hearing that is Cancelled, whatever the
-        // Legislature says of the bill. It is stored as staff's status, which outranks the Legislature's.
-        var decidedStatus = listed.Now;
-        if (decidedStatus == HearingStatus.Cancelled && after.Status != HearingStatus.Cancelled)
-            after = after with { StaffStatus = HearingStatus.Cancelled };
-
-        var isStaffStatusUnchanged = after.StaffStatus == before.StaffStatus;
-        if (isStaffStatusUnchanged)
-            return after;
-
-        // This is remembered so that restoring a canceled hearing also restores the bills that were canceled with it.
-        var isCancelledWithHearing = view.IsCancelled && after.StaffStatus == HearingStatus.Cancelled;
-        return after with { WasCancelledWithHearing = isCancelledWithHearing };
     }
 
     private static HearingView VoteMarked(HearingView view, HearingEvent.VoteMarked e)
@@ -99,18 +85,21 @@ internal static class HearingFold
         return WithNewOutcome(view, bill, recorded);
     }
 
-    /// <summary>A report that is struck (taken back) stays in the list, marked with who struck it.</summary>
+    /// <summary>A report that is taken back stays in the list, marked with who took it back.</summary>
     private static HearingView Struck(HearingView view, HearingEvent.Struck e, Recorded<HearingEvent> recorded)
     {
         var bill = view.BillWithReport(e.Entry).WithReportChanged(e.Entry, report => report with { TakenBackBy = e.By });
-        bill = RollMark.WithoutVotesOfStruckRoll(bill, e.By);
+
+        // Taking back the only report of a roll call also removes the legislators' votes that were entered for it.
+        if (!RollMark.HasResultOrOpenRoll(bill))
+            bill = RollMark.WithoutVotesOfRoll(bill, isRemovedByStaff: e.By.Duty == Duty.Staff);
         return WithNewOutcome(view, bill, recorded);
     }
 
     private static HearingView RollCalled(HearingView view, HearingEvent.RollCalled e, Recorded<HearingEvent> recorded)
     {
         var hearing = new HearingId(recorded.Stream.Key);
-        var bill = FindOrCreate(view, e.Bill, e.Number).WithRoll(hearing, e.Roll);
+        var bill = FindOrCreate(view, e.Bill, billNumber: e.Number).WithRoll(hearing, e.Roll);
         return WithNewOutcome(view, bill, recorded);
     }
 
@@ -118,22 +107,21 @@ internal static class HearingFold
     private static HearingView RecordTaken(HearingView view, HearingEvent.RecordTaken e, Recorded<HearingEvent> recorded)
     {
         var withCommittee = view with { Committee = HearingView.FirstNonEmpty(view.Committee, e.Record.Committee) };
-        var bill = FindOrCreate(view, e.Bill, e.Number) with { Record = e.Record };
+        var bill = FindOrCreate(view, e.Bill, billNumber: e.Number) with { Record = e.Record };
         return WithNewOutcome(withCommittee, bill, recorded);
     }
 
     /// <summary>Puts a changed bill into the view, with its outcome worked out again.</summary>
     private static HearingView WithNewOutcome(HearingView view, BillHeard bill, Recorded<HearingEvent> recorded)
     {
-        var outcome = Outcomes.Of(bill.Reports, bill.Record);
+        var updated = bill with { Outcome = Outcomes.Of(bill.Reports, bill.Record) };
 
         // RollCalled events are only in old logs, and followers were never notified of them.
         if (recorded.Event is HearingEvent.RollCalled)
-            return WithBill(view, bill with { Outcome = outcome });
+            return WithBill(view, updated);
 
-        // Followers are notified only of confirmed results, which ToldOutcome works out from the bill's reports.
-        var notified = ToldOutcome.After(bill, recorded.Version);
-        return WithBill(view, bill with { Outcome = outcome, LastNotified = notified });
+        // The bill remembers its latest news, which is a new or corrected confirmed result. ResultNotices sends that to followers.
+        return WithBill(view, updated with { LatestNews = OutcomeNews.After(updated, recorded.Version) });
     }
 
     private static HearingView WithBill(HearingView view, BillHeard bill)
@@ -143,8 +131,8 @@ internal static class HearingFold
         return view with { Bills = InFileOrder(view.Bills.Add(bill)) };
     }
 
-    private static BillHeard FindOrCreate(HearingView view, BillId bill, string number) =>
-        view.Find(bill) ?? BillHeard.New(bill, number);
+    private static BillHeard FindOrCreate(HearingView view, BillId bill, string billNumber) =>
+        view.Find(bill) ?? BillHeard.New(bill, billNumber);
 
     /// <summary>Sorts by place in the file, which is the hearing's agenda. Bills without a place come last, by kind and number.</summary>
     private static ImmutableArray<BillHeard> InFileOrder(IEnumerable<BillHeard> bills) =>

@@ -28,7 +28,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
     {
         var (hearing, subject) = (new HearingId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
-        var decided = view.Bills.Where(bill => bill.LastNotified is { Outcome: not null } told && told.Version == recorded.Version);
+        var decided = view.Bills.Where(bill => bill.LatestNews is { Outcome: not null } told && told.Version == recorded.Version);
         IEnumerable<NoticeAction> actions = recorded.Event switch
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. NotifyNext(hearing, view, e)],

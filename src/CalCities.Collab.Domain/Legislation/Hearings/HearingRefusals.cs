@@ -18,8 +18,11 @@ public static class HearingRefusals
     public static readonly Refusal Over = new("Over", "This hearing was days ago. Tell league staff what is missing, and they will add it.");
     public static readonly Refusal BadWords = new("BadWords",
         $"That can't be saved. Text is limited to {HearingDecider.MaxWordsLength} characters, and letters must be due before the hearing.");
+    public static readonly Refusal WordsTooLong = new("WordsTooLong",
+        $"The details can have up to {HearingDecider.MaxWordsLength} characters. Shorten them, and report it again.");
+    public static readonly Refusal UnknownMoment = new("UnknownMoment", "Choose what happened, such as “Passed” or “Failed”.");
     public static readonly Refusal DayMissing = new("DayMissing", "Enter the later date it was moved to.");
-    public static readonly Refusal VotesMissing = new("VotesMissing", $"Give the ayes and the noes as they were called, each from 0 to {HearingDecider.MaxVotes}.");
+    public static readonly Refusal BadTotals = new("VotesMissing", $"Give the ayes and the noes as they were called, each from 0 to {HearingDecider.MaxVotes}.");
     public static readonly Refusal TooFewAyes = new("TooFewAyes",
         "A motion needs more ayes than noes to pass. Are the two counts swapped? Correct them, or go back and report “Failed”.");
     public static readonly Refusal UnclearTime = new("UnclearTime",
@@ -40,6 +43,8 @@ public static class HearingRefusals
         + $"{HearingDecider.MaxMarks} votes by name. Tell league staff.");
     public static readonly Refusal NotOnCommittee = new("NotOnCommittee",
         "The hub doesn’t list this member on the committee. Report the totals, or ask league staff to correct the members.");
+    public static readonly Refusal MembersNotConfirmed = new("MembersNotConfirmed",
+        "This committee’s members aren’t confirmed. Report the totals, or ask league staff to check its members.");
     public static readonly Refusal RollChanged = new("RollChanged", "The roll changed before this arrived. Check it, and press again.");
     public static readonly Refusal NoVotesYet = new("NoVotesYet", "No vote is entered yet. Press Aye or No beside each member first.");
     public static readonly Refusal IsOfficial = new("IsOfficial", "The official result is in, so there is nothing more to enter.");

@@ -48,6 +48,17 @@ public sealed record PositionFact(string Number, MotionWords Words, GroupId? Gro
     /// <summary>Whether it holds on the text as it stands: letters and alerts go out only then.</summary>
     public bool IsFreshOn(ImmutableArray<BillPrint> prints) => FreshnessOf.Print(Print, prints, At) == Freshness.Fresh;
 
+    /// <summary>
+    /// The position that the league presses on legislators. Null if the bill has become a ballot measure, the body voted against
+    /// reaffirming it, or it doesn't hold on the bill's current text.
+    /// </summary>
+    public Position? PositionForLegislators(ImmutableArray<BillPrint> prints)
+    {
+        if (Words?.Position is not { } position || OnBallot is not "" || IsDeclined)
+            return null;
+        return IsFreshOn(prints) ? position : null;
+    }
+
     /// <summary>Whether another subject took the place of the one that it was taken on.</summary>
     public bool IsReplacedOn(ImmutableArray<BillPrint> prints) => FreshnessOf.Print(Print, prints) == Freshness.Replaced;
 

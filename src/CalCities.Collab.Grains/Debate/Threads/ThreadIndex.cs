@@ -39,7 +39,7 @@ internal sealed class ThreadIndex : IIndex
                         at = recorded.Time.ToUnixTimeMilliseconds(),
                         position = recorded.Position,
                     });
-                TakePart(recorded.Actor.Member?.Value);
+                ReceiveTextPart(recorded.Actor.Member?.Value);
                 break;
 
             case ThreadEvent.Posted e:
@@ -58,7 +58,7 @@ internal sealed class ThreadIndex : IIndex
                         at = recorded.Time.ToUnixTimeMilliseconds(),
                         position = recorded.Position,
                     });
-                TakePart(recorded.Actor.Member?.Value);
+                ReceiveTextPart(recorded.Actor.Member?.Value);
                 batch.Run("insert into thread_posts (thread, version, author, post) values (@thread, @version, @author, @post)",
                     new { thread, version = recorded.Version, author = recorded.Actor.Member?.Value ?? "", post = e.Post.Value });
                 Mention(e.Mentions);
@@ -132,13 +132,13 @@ internal sealed class ThreadIndex : IIndex
             union all select 'member/' || member from thread_people where thread = @key
             """, thread);
 
-        void TakePart(string? member) =>
+        void ReceiveTextPart(string? member) =>
             batch.Run("insert into thread_people (thread, member) values (@thread, @member) on conflict (thread, member) do nothing", new { thread, member });
 
         void Mention(ImmutableArray<Mention> mentions)
         {
             foreach (var mention in mentions)
-                TakePart(mention.Member.Value);
+                ReceiveTextPart(mention.Member.Value);
         }
 
         void Remove(PostId post, int removed) =>

@@ -82,7 +82,7 @@ internal sealed class CommandDispatcher(
         IdentifySender identify, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
         where TCommand : class, ICommand
     {
-        // A command's needs come from the domain's code, so an exception there counts as a failed rule.
+        // A command's needs come from the domain's code. An exception there is a bug in a rule, and goes to the caller.
         var isWellFormed = to.IsWellFormed() && RuleFailedException.WrapFailures(() => HasValidNeeds(command, to));
         if (!isWellFormed)
             return new Outcome.Refused(KernelRefusals.UnknownCommand);

@@ -62,7 +62,7 @@ public sealed record ReaderRowState(MemberId Me, RowRights Rights, PostId? First
     };
 
     /// <summary>Whether only this page can draw a row: it has a form, a live part, or lines that others may not see.</summary>
-    public bool IsDrawnByBlazor(SharedPost shared) =>
+    public bool HasOwnParts(SharedPost shared) =>
         shared.HasLivePart || (!shared.Post.Attachments.IsEmpty && shared.Post.Author == Me)
         || HasSomethingBelow(shared) || Inserts?.Contains(shared.Post.Id) == true;
 

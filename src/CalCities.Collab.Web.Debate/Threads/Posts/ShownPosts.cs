@@ -46,7 +46,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         SharedPost[] changed, PostList posts, ReaderRowState rowState, ReaderRowState before)
     {
         var lookDifferent = posts.All.Where(row =>
-            rowState.LookOf(row) != before.LookOf(row) || rowState.IsDrawnByBlazor(row) != before.IsDrawnByBlazor(row));
+            rowState.LookOf(row) != before.LookOf(row) || rowState.HasOwnParts(row) != before.HasOwnParts(row));
         return [.. changed.Union(lookDifferent)];
     }
 
@@ -72,7 +72,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         // The Blazor rows are listed again if a row has become one, or if one may have stopped being one.
         var hasChangedBlazorRow = sent.Length < changed.Length;
         if (hasChangedBlazorRow || BlazorRows.Count > 0)
-            SetRowsInMarkup(Array.FindAll(posts.All, rowState.IsDrawnByBlazor));
+            SetRowsInMarkup(Array.FindAll(posts.All, rowState.HasOwnParts));
     }
 
     private void SetRowsInMarkup(SharedPost[] rows)
@@ -86,8 +86,8 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     {
         foreach (var row in rows)
         {
-            if (rowState.IsDrawnByBlazor(row))
-                return [.. rows.Except(rows.Where(rowState.IsDrawnByBlazor))];
+            if (rowState.HasOwnParts(row))
+                return [.. rows.Except(rows.Where(rowState.HasOwnParts))];
         }
 
         return rows;

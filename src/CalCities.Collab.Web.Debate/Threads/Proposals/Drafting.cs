@@ -37,5 +37,5 @@ public sealed record Drafting(Debater Debater, ThreadId Thread, ThreadHead Head,
 
     /// <summary>The same for something that the owner wrote.</summary>
     public bool May(Right right, MemberId owner) => May(ThreadRights.Write)
-        && right.Allows(ThreadRights.To(Me, Debater.Viewer.Profile, Head.Group, owner));
+        && right.Allows(ThreadRights.RolesOf(Me, Debater.Viewer.Profile, Head.Group, owner));
 }

@@ -3,7 +3,7 @@ using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads.Writing;
 
-// Reads the draft that the hub has saved, and hands it to the browser in the box's markup.
+// Reads the draft that the hub has saved, and hands it to the browser's writing box in the markup.
 // A draft has a random key. Its command's id and its post's id are made from that key, so a draft that is sent twice is posted once.
 public sealed partial class Composer
 {
@@ -14,18 +14,21 @@ public sealed partial class Composer
 
     protected override async Task OnInitializedAsync()
     {
-        var saved = await ReadSavedDraft();
-        if (saved is not null)
-            currentKey = KeyIn(saved.Command);
+        var draft = await ReadSavedDraft() ?? DraftWithStartingMention();
+        if (draft is not null)
+            currentKey = KeyIn(draft.Command);
 
-        var settings = new BoxSettings($"{Me}:{DraftPlace}", IsEdit: Editing is not null, await ToBoxDraft(saved));
-        startingText = saved?.Text ?? Editing?.Text?.Body ?? "";
+        // One browser can hold the drafts of several people and threads.
+        var storageKey = $"{Me}:{DraftName}";
+        var settings = new BoxSettings(storageKey, IsEdit: Editing is not null, await ToBoxDraft(draft));
+        startingText = draft?.Text ?? Editing?.Text?.Body ?? "";
         settingsJson = JsonSerializer.Serialize(settings, JsonSerializerOptions.Web);
     }
 
+    /// <summary>Null if there is none. A draft that turns out to be posted already is deleted instead.</summary>
     private async Task<Draft?> ReadSavedDraft()
     {
-        var saved = await Drafts.Draft(DraftPlace) ?? NewDraftMentioningAddressee();
+        var saved = await Drafts.Draft(DraftName);
         if (saved is null)
             return null;
 
@@ -35,16 +38,17 @@ public sealed partial class Composer
 
         // The page closed or the host stopped after the draft was posted, but before it was deleted.
         if (!IsPrerendering)
-            await Drafts.Delete(DraftPlace, saved.Command);
+            await Drafts.Delete(DraftName, saved.Command);
         return null;
     }
 
-    private Draft? NewDraftMentioningAddressee()
+    /// <summary>A discussion that is started from a person's page begins with a mention of that person.</summary>
+    private Draft? DraftWithStartingMention()
     {
         if (Addressee is not var (member, name))
             return null;
         return new Draft(
-            DraftPlace, Revision: 0, DraftCommandId, TargetPostId, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
+            DraftName, Revision: 0, DraftCommandId, DraftPostId, $"@{name} ", Stance.None, InReplyTo: null, Quote: null, [member]);
     }
 
     private async Task<BoxDraft> ToBoxDraft(Draft? saved)
@@ -52,13 +56,16 @@ public sealed partial class Composer
         var mentioned = await Mentioned(saved);
         var stance = saved?.Stance ?? Stance.None;
         var files = saved?.Attachments ?? [];
+
+        // A draft of an edit remembers how often its post had been edited, so that she is warned of later edits from elsewhere.
+        var editCountWhenBegun = saved?.Replaces ?? EditCount;
         return new BoxDraft(
             currentKey,
             Revision: saved?.Revision ?? 0,
             stance.ToString(),
             Mentions: [.. mentioned.Select(person => new[] { person.Name, person.Member.Value })],
             Files: [.. files.Select(BoxFile.From)],
-            PostEditCount: saved?.Replaces ?? EditCount,
+            editCountWhenBegun,
             CitationOf(saved));
     }
 

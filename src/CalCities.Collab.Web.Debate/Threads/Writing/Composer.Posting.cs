@@ -142,7 +142,7 @@ public sealed partial class Composer
     private async Task<string> StartNextDraft(string postedText)
     {
         lastPosted = (currentKey, postedText);
-        await IgnoreDraftFailure(Drafts.Delete(DraftPlace, DraftCommandId));
+        await IgnoreDraftFailure(Drafts.Delete(DraftName, DraftCommandId));
         currentKey = NewKey();
         preview = null;
         ClearUploadMessages();

@@ -15,7 +15,7 @@ public sealed partial class Composer
     private Revision? preview;
 
     [JSInvokable]
-    public void TakePart(long revision, int index, string? text) => parts.Add(revision, index, text);
+    public void ReceiveTextPart(long revision, int index, string? text) => parts.Add(revision, index, text);
 
     /// <summary>Shows the draft as it would be posted, or stops showing it.</summary>
     [JSInvokable]
@@ -62,7 +62,7 @@ public sealed partial class Composer
         currentKey = written.Key!;
         var (parent, quote) = FindCited(written.Citation);
         ImmutableArray<MemberId> mentions = [.. (written.Mentions ?? []).Select(id => new MemberId(id))];
-        return new Draft(DraftPlace, written.Revision, DraftCommandId, TargetPostId, text, stance, parent, quote, mentions)
+        return new Draft(DraftName, written.Revision, DraftCommandId, DraftPostId, text, stance, parent, quote, mentions)
         {
             Attachments = written.Files is [_, ..] files ? [.. files] : null,
             Replaces = written.Replaces,

@@ -49,7 +49,7 @@ public sealed partial class Composer
     {
         foreach (var person in mentioned)
         {
-            var wholeMention = $@"@{Regex.Escape(person.Name)}(?!\p{{L}})";
+            var wholeMention = $@"@{Regex.Escape(person.Name)}(?![\p{{L}}-])";
             text = Regex.Replace(text, wholeMention, "", RegexOptions.None, Regex.InfiniteMatchTimeout);
         }
 

@@ -32,7 +32,7 @@ public sealed partial class Composer : ScriptComponent
     private int? EditCount => Editing?.Revisions.Length - 1;
 
     /// <summary>The id of the post that the draft edits or will become.</summary>
-    private PostId TargetPostId => Editing?.Id ?? new PostId(currentKey);
+    private PostId DraftPostId => Editing?.Id ?? new PostId(currentKey);
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
     [Parameter, EditorRequired] public required GroupId Group { get; set; }
@@ -78,7 +78,7 @@ public sealed partial class Composer : ScriptComponent
     private IDraftsAndMarksGrain Drafts => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     /// <summary>The name under which the draft is saved. A thread has one draft for a new post, and one for each edited post.</summary>
-    private string DraftPlace => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
+    private string DraftName => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
 
     private (string Box, string Button) Labels => (Editing, StartsDiscussion) switch
     {
@@ -98,7 +98,7 @@ public sealed partial class Composer : ScriptComponent
     private async Task CancelEdit()
     {
         // The draft is deleted on the server first, and then in the browser.
-        await Drafts.Delete(DraftPlace, DraftCommandId);
+        await Drafts.Delete(DraftName, DraftCommandId);
         await CallScript("forget");
         Close?.Invoke();
     }

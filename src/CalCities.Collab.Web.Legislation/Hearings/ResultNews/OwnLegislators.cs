@@ -18,7 +18,7 @@ public static class OwnLegislators
         if (ResultNotices.BillOf(row.Notice) is not { } bill || reader.Profile.Home is not { } city)
             return "";
         var hearing = new HearingId(row.Notice.Subject.Key);
-        if ((await topics.Read(hearing, reader, cancel)).View?.Find(bill)?.LastNotified is not { Outcome: { } outcome } told)
+        if ((await topics.Read(hearing, reader, cancel)).View?.Find(bill)?.LatestNews is not { Outcome: { } outcome } told)
             return "";
         return told.Version == row.Version ? InWords(outcome, hearing, bill, city, await topics.Legislature(cancel)) : "";
     }

@@ -35,7 +35,7 @@ public sealed record CitySide(Voting.Position Position, DateTimeOffset Since, bo
             var league = await positionOn(onBill.Key);
             if (PositionDecider.GetFact(league.View) is PositionFact { OnBallot: not "" })
                 continue;
-            foreach (var (city, own) in onBill.Where(one => one.Position.HoldsOn(league.Prints)))
+            foreach (var (city, own) in onBill.Where(one => one.Position.HoldsOn(league.BillVersions)))
                 sides[(city, onBill.Key)] = new(own.Position, own.At, IsOwn: true);
         }
 

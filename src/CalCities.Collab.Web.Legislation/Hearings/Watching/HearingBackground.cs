@@ -1,20 +1,28 @@
 using System.Collections.Frozen;
 using CalCities.Collab.BillNumbers;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Hearings.Watching;
 
-/// <summary>What a hearing's page needs besides the hearing itself.</summary>
-/// <param name="Row">Its entry in the list of hearings, if it has one.</param>
-/// <param name="Subjects">Each bill's title.</param>
+/// <summary>What a hearing's page needs from outside the hearing's own stream.</summary>
+/// <param name="Row">The hearing's row in the list of hearings, if it has one.</param>
+/// <param name="Members">The legislators on the committee. Null unless staff have confirmed them.</param>
 public sealed record HearingBackground(
-    HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions,
-    Legislature Legislature, HearingMembers? Members)
+    HearingRow? Row,
+    FrozenDictionary<BillId, string> BillTitles,
+    FrozenDictionary<BillId, WatchedPosition> LeaguePositions,
+    Legislature Legislature,
+    HearingMembers? Members)
 {
-    /// <summary>The cities' own positions. OwnVotes shows a reader only that of her own city.</summary>
-    public FrozenDictionary<(Cities.CityId, BillId), CitySide> CitySides { get; init; } = [];
+    /// <summary>The positions that cities have taken themselves. A page may show a reader only those of her own city.</summary>
+    public FrozenDictionary<(CityId City, BillId Bill), CitySide> CityPositions { get; init; } = [];
 
-    /// <summary>The city's own position, or else the league's. Null if neither has one that applies.</summary>
-    public CitySide? SideOf(Cities.CityId city, BillId bill) =>
-        CitySides.GetValueOrDefault((city, bill)) ?? CitySide.OfLeague(Positions.GetValueOrDefault(bill));
+    /// <summary>The side that a city is on: its own position on the bill, or else the league's. Null if there is neither.</summary>
+    public CitySide? SideOf(CityId city, BillId bill)
+    {
+        if (CityPositions.TryGetValue((city, bill), out var ownPosition))
+            return ownPosition;
+        return CitySide.OfLeague(LeaguePositions.GetValueOrDefault(bill));
+    }
 }

@@ -24,7 +24,7 @@ public sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bill
     {
         var background = await Read(hearing, view);
         var recorded = await cities.RecordedOn(view.Bills.Select(bill => bill.Bill));
-        return background with { CitySides = await CitySide.OfCities(recorded, async bill => (await PositionOn(bill)).Value) };
+        return background with { CityPositions = await CitySide.OfCities(recorded, async bill => (await PositionOn(bill)).Value) };
     }
 
     private async Task<HearingBackground> Read(HearingId hearing, HearingView view)

@@ -29,7 +29,7 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
 
     private readonly ILookup<LegislatorId?, (BillHeard Bill, Ballot Ballot)> votes =
         (from bill in view.Bills
-         orderby background.Positions.ContainsKey(bill.Bill) descending
+         orderby background.LeaguePositions.ContainsKey(bill.Bill) descending
          from vote in ShownRoll.VotesOn(bill, hearing, background)
          select (bill, vote)).ToLookup(one => one.vote.Legislator, one => (one.bill, one.vote.Ballot));
 

@@ -91,8 +91,8 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
                 continue;
 
             var status = bill == upNow ? "Up now" : StatusOf(bill, waitingAhead);
-            var subject = background.Subjects.GetValueOrDefault(bill.Bill, "");
-            var position = background.Positions.GetValueOrDefault(bill.Bill);
+            var subject = background.BillTitles.GetValueOrDefault(bill.Bill, "");
+            var position = background.LeaguePositions.GetValueOrDefault(bill.Bill);
             bills.Add(new BillInFile(bill, FileNumber: bills.Count + 1, subject, status, position));
         }
 

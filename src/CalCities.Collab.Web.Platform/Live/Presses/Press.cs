@@ -21,8 +21,10 @@ public sealed record Press(string? Id, string? Stream, string? Kind, JsonElement
     /// <summary>The id of the press that this one undoes. If the earlier press was refused, the undo is not sent.</summary>
     public string? Undoes { get; init; }
 
+    internal string[] ReplacedIds => Earlier ?? [];
+
     /// <summary>What the page knew at the press. A decider uses this so that a late press can't override a newer choice.</summary>
-    public PressKnowledge KnownAtPress => new(Seen, [.. Earlier ?? []]);
+    public PressKnowledge KnownAtPress => new(Seen, [.. ReplacedIds]);
 
     /// <summary>Writes a command as the value of a button's data-press.</summary>
     public static string For(ICommand command) => For(Kinds.OfTheHub.NameOf(command), command);

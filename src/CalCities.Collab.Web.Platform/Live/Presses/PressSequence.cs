@@ -9,20 +9,23 @@ namespace CalCities.Collab.Live.Presses;
 /// <param name="show">Tells the page that a press was decided. The refusal is null if the press was recorded.</param>
 public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press, Refusal?> show)
 {
-    /// <summary>Enough for two roll calls of all cities. Only presses that still wait in the browser can come again.</summary>
+    /// <summary>A clerk who enters every city's vote makes about 500 presses a roll call. This remembers two such roll calls.</summary>
     public const int MaxRemembered = 1_000;
 
-    /// <summary>Enough for the last few presses, each of which replaces up to <see cref="PressKnowledge.MaxEarlier"/>.</summary>
+    /// <summary>Only the last few presses can still be on their way.</summary>
     private const int MaxReplacedIds = 64;
 
     /// <summary>The decisions by the press's id, oldest first. Some may still be running.</summary>
     private readonly OrderedDictionary<string, Task<Outcome>> decisions = new(StringComparer.Ordinal);
 
-    /// <summary>The ids of presses that a later press on the same choice has replaced, as when she changes her vote.</summary>
+    /// <summary>
+    /// The ids of presses that a later press has replaced, as when she changes her vote. A slow press can still be running when
+    /// its replacement comes. Its outcome is then of no interest to her.
+    /// </summary>
     private string[] replacedIds = [];
 
     /// <summary>
-    /// Returns one item for each decided press: its refusal, or null if the press was recorded or replaced. The list ends before
+    /// Returns one item for each decided press: the refusal to show her, or null if there is none. The list ends before
     /// the first undecided press, so that no later press overtakes that one. The browser sends the rest again.
     /// </summary>
     public async Task<IReadOnlyList<Refusal?>> Receive(IEnumerable<Press> presses)
@@ -77,10 +80,9 @@ public sealed class PressSequence(Func<Press, Task<Outcome>> send, Action<Press,
 
     private async Task<Outcome> Decide(Press press)
     {
-        var replacedByThis = press.Earlier ?? [];
-        replacedIds = [.. replacedIds.Concat(replacedByThis).TakeLast(MaxReplacedIds)];
+        replacedIds = [.. replacedIds.Concat(press.ReplacedIds).TakeLast(MaxReplacedIds)];
 
-        // Undoes is the id of the press that this one takes back, if any.
+        // An Undo button's press names the press that it takes back. If that one was refused, the undo must not remove something else.
         var hasNothingToUndo = await WasRefused(press.Undoes);
         var outcome = hasNothingToUndo ? new Outcome.Refused(PressRefusals.NothingToUndo) : await send(press);
         if (IsFinal(outcome) && !IsReplaced(press))

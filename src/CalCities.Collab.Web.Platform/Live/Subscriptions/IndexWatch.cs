@@ -50,7 +50,8 @@ public sealed class IndexWatch<T> : Subscription where T : class
     {
         lock (Gate)
         {
-            var (state, now) = (WorstOfStreamAccountAnd(shared.Feed.State), shared.Now);
+            var state = WorstState(Shared.State, AccountState, shared.Feed.State);
+            var now = shared.Now;
             Viewer = CurrentViewer();
             (Result, IsUpdating) = (filter.Apply(Viewer, now.Result), awaitedPosition > now.Position);
             State = filter.HasFailed ? LiveState.Broken : state;

@@ -5,10 +5,8 @@ namespace CalCities.Collab.Live.Subscriptions;
 /// <summary>
 /// Follows a <see cref="SharedStream{TView, TEvent}"/> for one reader, and filters it by the slice's visibility rule. Pages hold it
 /// as a <see cref="Watch{TView}"/>, so they need not name its other type arguments.
-/// A stream's version counts its events, so it could reveal how many ballots were cast in a vote whose tally is hidden. The visibility
-/// rule therefore gives a page its own Version, and holds an API client's events back until the vote is closed.
 /// </summary>
-public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
+public sealed partial class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     where TVisibility : IVisibility<TView, TEvent>
     where TView : class, IView<TView, TEvent>
 {
@@ -44,20 +42,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         shared = topics.Join<TView, TEvent>(stream, this);
     }
 
-    /// <summary>The last version that an API client may be told of: what its view shows, and not past a hidden vote's start.</summary>
-    public long ApiVersionLimit
-    {
-        get
-        {
-            lock (Gate)
-                return View is null ? 0 : Math.Min(Version, TVisibility.ApiVersionLimit(Viewer!, unfiltered!));
-        }
-    }
-
     private protected override SharedView Shared => shared;
-
-    /// <summary>Exempts this watch from throttling, which suits a subscriber that renders nothing.</summary>
-    public void NotifyAtOnce() => shared.NotifyAtOnce(this);
 
     public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) =>
         WaitForVersion(outcome.Version, cancel);
@@ -97,31 +82,6 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         _ = shared.Signal([new PresenceSignal(Member, activity)]);
     }
 
-    /// <summary>
-    /// The next events after a version, as far as an API client may have them now. An event that is hidden from her comes as null.
-    /// </summary>
-    public async ValueTask<ImmutableArray<(long Version, Recorded<TEvent>? Event)>> EventsAfter(long after)
-    {
-        var events = await shared.EventsAfter(after);
-        lock (Gate)
-        {
-            Refresh();
-
-            // These events were folded before the refresh, so only a hidden vote limits them.
-            var versionLimit = View is null ? 0 : TVisibility.ApiVersionLimit(Viewer!, unfiltered!);
-            var visible = ImmutableArray.CreateBuilder<(long, Recorded<TEvent>?)>(events.Length);
-            foreach (var recorded in events)
-            {
-                if (recorded.Version > versionLimit)
-                    break;
-                var filtered = TVisibility.For(Viewer!, unfiltered!, recorded);
-                visible.Add((recorded.Version, filtered));
-            }
-
-            return visible.DrainToImmutable();
-        }
-    }
-
     public override ValueTask DisposeAsync()
     {
         showsPresence = false;
@@ -141,31 +101,14 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         UpdatePresence();
     }
 
-    /// <summary>True if the page must render again. Hidden events don't count, since each render would reveal one.</summary>
+    /// <summary>True if the page must render again. An event that she may not see doesn't count, since a render would reveal it.</summary>
     private protected override bool HasVisibleChange()
     {
         lock (Gate)
         {
-            var snapshot = shared.Now;
             try
             {
-                var hasRenderedNothing = rendered.Version == 0;
-                if (hasRenderedNothing)
-                    return true;
-
-                // The reader has been signed out or suspended.
-                if (CurrentViewer() is not { } viewer)
-                    return true;
-
-                SubscribeToPrivacy(viewer, snapshot.View);
-                if (IsStreamHiddenFrom(viewer, snapshot.View))
-                    return true;
-
-                var state = CurrentState();
-
-                // This is the Version that a refresh would set, without the cost of filtering the view.
-                var visibleVersion = TVisibility.PageVersion(viewer, snapshot.View, snapshot.Version);
-                return rendered != new PageValues(viewer, state, visibleVersion, shared.Presence.Current);
+                return PreviewPageValues() != rendered;
             }
             catch (Exception) // The refresh that follows runs into the same failure in the filter, which reports it.
             {
@@ -206,6 +149,26 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
         return isReached;
     }
 
+    /// <summary>The values that <see cref="Refresh"/> would set. Where it can, this avoids the cost of filtering the view.</summary>
+    private PageValues PreviewPageValues()
+    {
+        var snapshot = shared.Now;
+        if (CurrentViewer() is not { } viewer)
+            return PageValues.Nothing(viewer: null, CurrentState());
+
+        SubscribeToPrivacy(viewer, snapshot.View);
+        if (IsStreamHiddenFrom(viewer, snapshot.View))
+            return PageValues.Nothing(viewer, CurrentState());
+
+        // Only the filter can tell whether a stream that she couldn't see has become visible.
+        if (rendered.IsNothing && filter.Apply(viewer, snapshot).View is null)
+            return PageValues.Nothing(viewer, filter.HasFailed ? LiveState.Broken : CurrentState());
+
+        // A reader's version leaves out the events that are hidden from her, such as the ballots of a hidden tally.
+        var readersVersion = TVisibility.PageVersion(viewer, snapshot.View, snapshot.Version);
+        return new PageValues(viewer, CurrentState(), readersVersion, shared.Presence.Current);
+    }
+
     private void Refresh()
     {
         // The state is read before the snapshot, so that "live" never goes with a snapshot from before the stream was loaded.
@@ -239,7 +202,7 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     private LiveState CurrentState()
     {
         var privacyState = privacy?.State ?? LiveState.Live;
-        return WorstOfStreamAccountAnd(privacyState);
+        return WorstState(Shared.State, AccountState, privacyState);
     }
 
     /// <summary>A group with a private roster can hide its streams from a reader. They stay hidden until its settings load.</summary>
@@ -278,5 +241,11 @@ public sealed class StreamWatch<TVisibility, TView, TEvent> : Watch<TView>
     }
 
     /// <summary>A page renders again only when one of these values has changed.</summary>
-    private readonly record struct PageValues(Viewer? Viewer, LiveState State, long Version, ImmutableArray<PresenceSignal> Presence);
+    private readonly record struct PageValues(Viewer? Viewer, LiveState State, long Version, ImmutableArray<PresenceSignal> Presence)
+    {
+        public bool IsNothing => Version == 0;
+
+        /// <summary>The values of a page whose stream doesn't exist, or is hidden from its reader.</summary>
+        public static PageValues Nothing(Viewer? viewer, LiveState state) => new(viewer, state, Version: 0, Presence: []);
+    }
 }

@@ -93,13 +93,14 @@ public abstract class Subscription : IAsyncDisposable, ISubscriber
         return Viewer?.Profile == profile ? Viewer : new Viewer(Member, profile);
     }
 
-    /// <summary>Returns the worst of three states: the given one, the shared view's and the account's.</summary>
-    private protected LiveState WorstOfStreamAccountAnd(LiveState other)
+    private protected LiveState AccountState => account.State;
+
+    private protected static LiveState WorstState(params ReadOnlySpan<LiveState> states)
     {
         ReadOnlySpan<LiveState> worstFirst = [LiveState.Broken, LiveState.Loading, LiveState.Behind];
         foreach (var state in worstFirst)
         {
-            if (state == other || state == Shared.State || state == account.State)
+            if (states.Contains(state))
                 return state;
         }
 

@@ -116,8 +116,8 @@ public sealed class ConditionTests
     [Fact]
     public void Only_joining_a_fellow_council_members_own_condition_answers_her()
     {
-        Named.WithFellow(Neighbour).When(new AnswerPoll(1, [1]), ViceChair).ThenRefused(ThreadRefusals.AnswersFellow);
-        Named.WithFellow(Neighbour).When(new NameCondition("Set a deadline"), ViceChair).ThenRefused(ThreadRefusals.AnswersFellow);
+        Named.WithFellow(Neighbour).When(new AnswerPoll(1, [1]), ViceChair).ThenRefused(ThreadRefusals.AddressesOwnCouncil);
+        Named.WithFellow(Neighbour).When(new NameCondition("Set a deadline"), ViceChair).ThenRefused(ThreadRefusals.AddressesOwnCouncil);
         Named.WithFellow(Author).After(ViceChair, new AnswerPoll(1, [1]));
     }
 

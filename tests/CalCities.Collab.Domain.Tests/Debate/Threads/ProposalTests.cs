@@ -213,10 +213,10 @@ public sealed class ProposalTests
     public void Nobody_works_on_wording_with_a_member_of_their_own_council()
     {
         Assert.All<ThreadCommand>([new Propose(First, Sooner), new SuggestChange(1, 1, Sooner, ""), new Sound(1, 1, ProposalAnswer.Can)],
-            command => Proposed.WithFellow(Author).When(command, Neighbour).ThenRefused(ThreadRefusals.AnswersFellow));
+            command => Proposed.WithFellow(Author).When(command, Neighbour).ThenRefused(ThreadRefusals.AddressesOwnCouncil));
         var suggested = Proposed.After(Neighbour, new SuggestChange(1, 1, Sooner, "")).WithFellow(Neighbour);
         Assert.All<ThreadCommand>([new AcceptChange(1, 1, 1), new DeclineChange(1, 1)],
-            command => suggested.When(command, Author).ThenRefused(ThreadRefusals.AnswersFellow));
+            command => suggested.When(command, Author).ThenRefused(ThreadRefusals.AddressesOwnCouncil));
     }
 
     [Fact]

@@ -120,7 +120,7 @@ public sealed class StrawPollTests
         var asked = Debated.After(Author, OfOne).After(Author, OfDates);
         asked.When(new AnswerPoll(1, [0]), Staff).ThenRefused(ProposalRefusals.OnlyMembersAnswer);
         asked.When(new AnswerPoll(2, [0, 1]), Staff).ThenRecorded(new ThreadEvent.PollAnswered(2, Line(Staff), [0, 1]));
-        asked.WithFellow(Author).When(new AnswerPoll(1, [0]), Neighbour).ThenRefused(ThreadRefusals.AnswersFellow);
+        asked.WithFellow(Author).When(new AnswerPoll(1, [0]), Neighbour).ThenRefused(ThreadRefusals.AddressesOwnCouncil);
     }
 
     [Fact]

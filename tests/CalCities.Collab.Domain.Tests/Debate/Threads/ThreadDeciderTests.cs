@@ -118,7 +118,7 @@ public sealed class ThreadDeciderTests
     public void What_answers_a_member_of_ones_own_council_is_held_and_the_rest_is_not(bool warns)
     {
         var fellows = Posted.Knowing(new("conversation", "davis.council.202520260SB54"), new CouncilColleagues([Author.Member], warns));
-        var held = warns ? ThreadRefusals.AnswersFellowWarning : ThreadRefusals.AnswersFellow;
+        var held = warns ? ThreadRefusals.AddressesOwnCouncilWarning : ThreadRefusals.AddressesOwnCouncil;
         var named = $"@{Author.Profile.DisplayName}";
 
         fellows.When(Say(Second, "b", answering: First), Neighbour).ThenRefused(held);

@@ -300,13 +300,14 @@ public sealed class HearingDeciderTests
     public void A_report_that_can_t_be_is_refused()
     {
         Open.When(Report(new("202520260AB1"), MomentKind.ItemUp), Mayor).ThenRefused(HearingRefusals.NotListed);
-        Open.When(Report(Trees, (MomentKind)99), Mayor).ThenRefused(HearingRefusals.BadWords);
-        Open.When(new HearingCommand.Report(Trees, null!), Mayor).ThenRefused(HearingRefusals.BadWords);
-        Open.When(new HearingCommand.Report(Trees, new(MomentKind.Passed, null, null, new('x', 301))), Mayor).ThenRefused(HearingRefusals.BadWords);
-        Open.When(Report(Trees, MomentKind.VotesSoFar), Mayor).ThenRefused(HearingRefusals.VotesMissing);
-        Open.When(Report(Trees, MomentKind.Passed, 3, null), Mayor).ThenRefused(HearingRefusals.VotesMissing);
-        Open.When(Report(Trees, MomentKind.Passed, 121, 0), Mayor).ThenRefused(HearingRefusals.VotesMissing);
-        Open.When(Report(Trees, MomentKind.Passed, 1, -1), Mayor).ThenRefused(HearingRefusals.VotesMissing);
+        Open.When(Report(Trees, (MomentKind)99), Mayor).ThenRefused(HearingRefusals.UnknownMoment);
+        Open.When(new HearingCommand.Report(Trees, null!), Mayor).ThenRefused(HearingRefusals.UnknownMoment);
+        Open.When(new HearingCommand.Report(Trees, new(MomentKind.Passed, null, null, new('x', 301))), Mayor)
+            .ThenRefused(HearingRefusals.WordsTooLong);
+        Open.When(Report(Trees, MomentKind.VotesSoFar), Mayor).ThenRefused(HearingRefusals.BadTotals);
+        Open.When(Report(Trees, MomentKind.Passed, 3, null), Mayor).ThenRefused(HearingRefusals.BadTotals);
+        Open.When(Report(Trees, MomentKind.Passed, 121, 0), Mayor).ThenRefused(HearingRefusals.BadTotals);
+        Open.When(Report(Trees, MomentKind.Passed, 1, -1), Mayor).ThenRefused(HearingRefusals.BadTotals);
     }
 
     [Fact]

@@ -53,6 +53,18 @@ public sealed class RollByNameTests
     }
 
     [Fact]
+    public void A_failure_with_the_listed_majority_that_was_reported_as_totals_can_get_its_names()
+    {
+        var hearing = Do(Open, Staff, Totals(MomentKind.Failed, 7, 0));
+        foreach (var seat in Enumerable.Range(1, 7))
+            hearing = Do(hearing, Staff, Mark(seat, Ballot.Aye));
+
+        var named = Do(hearing, Staff, Roll(MomentKind.Failed, 7, 0));
+
+        Assert.Equal(7, named.State.Find(Trees)!.LastReport!.Votes.Count(vote => vote.Ballot == Ballot.Aye));
+    }
+
+    [Fact]
     public void A_late_vote_changes_neither_a_result_nor_the_roll_after_a_reconsideration()
     {
         var failed = Do(SixToThree, Staff, Roll(MomentKind.Failed, 6, 3));
@@ -99,7 +111,7 @@ public sealed class RollByNameTests
     public void A_vote_needs_a_member_of_the_committee_and_a_reporter_who_may_enter_it()
     {
         Open.When(Mark(13, Ballot.Aye), Staff).ThenRefused(HearingRefusals.NotOnCommittee);
-        NoMembers.When(Mark(1, Ballot.Aye), Staff).ThenRefused(HearingRefusals.NotOnCommittee);
+        NoMembers.When(Mark(1, Ballot.Aye), Staff).ThenRefused(HearingRefusals.MembersNotConfirmed);
         Open.When(Mark(1, Ballot.Aye), By.Person("guest", Duty.Follower)).ThenRefused(HearingRefusals.OnlyMembers);
         SixToThree.When(Mark(1, Ballot.No), Mayor).ThenRefused(HearingRefusals.NotYours);
         SixToThree.When(Mark(1, Ballot.Aye), Mayor).ThenNothing();

@@ -97,7 +97,7 @@ public sealed class SerialMeetingGuardTests(SqliteContractFixture shared) : ICla
         var first = await Posted(council[0], Water);
         var second = await Posted(council[1], Water);
 
-        var held = new Outcome.Refused(ThreadRefusals.AnswersFellow);
+        var held = new Outcome.Refused(ThreadRefusals.AddressesOwnCouncil);
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Post(new("r1"), first, null, Stance.None, "I agree", [])));
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Post(new("r2"), null, new Quote(first, 0, 0, 3), Stance.None, "Indeed", [])));
         Assert.Equal(held, await Send(council[1], Water, new ThreadCommand.Agree(first)));
@@ -219,7 +219,8 @@ public sealed class SerialMeetingGuardTests(SqliteContractFixture shared) : ICla
         var first = await Posted(council[0], Water);
         Assert.IsType<Outcome.Recorded>(await Say(council[1], Water));
         Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityWarning), await Say(council[2], Water));
-        Assert.Equal(new Outcome.Refused(ThreadRefusals.AnswersFellowWarning), await Send(council[1], Water, new ThreadCommand.Agree(first)));
+        Assert.Equal(new Outcome.Refused(ThreadRefusals.AddressesOwnCouncilWarning),
+            await Send(council[1], Water, new ThreadCommand.Agree(first)));
 
         var talk = ConversationId.Of(new(CityId.OfName(Davis), LocalBody.Council), bill.Value);
         foreach (var member in council[1..3])

@@ -126,7 +126,7 @@ public sealed partial class DiscussionTests
         var page = await Show(colleague, "#motion-1");
 
         await Tap(page, "#card-motion-1", "No 0");
-        await Reads(page, "#card-motion-1 [role=alert]", ThreadRefusals.AnswersFellowWarning.Sentence);
+        await Reads(page, "#card-motion-1 [role=alert]", ThreadRefusals.AddressesOwnCouncilWarning.Sentence);
         await Reads(page, "#card-motion-1 [aria-label='Open-meeting law']", "I understand, continue");
     }
 

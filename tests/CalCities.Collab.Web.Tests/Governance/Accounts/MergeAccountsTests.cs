@@ -148,6 +148,22 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
         Assert.Equal(body, (await Presence.ProfileOf(league.Host.Grains, kept))!.Body?.Name);
     }
 
+    [Fact]
+    public async Task Sending_the_form_again_finishes_a_merge_that_stopped_after_the_account_was_closed_and_does_so_once()
+    {
+        var (old, kept) = (await Has("stopped@lodi.example"), await Has("finished@lodi.example"));
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        var preview = await staff.Read($"/admin/accounts/merge?from={old}&into={kept}");
+        await league.Host.Do(old, new MemberCommand.MergeInto(kept));
+        await league.CaughtUp();
+
+        await staff.Press(preview, "Merge the accounts");
+        await staff.Press(preview, "Merge the accounts");
+
+        var audit = await league.Host.Services.GetRequiredService<AuditQueries>().Before(null, action: AuditActions.AccountsMerged);
+        Assert.Single(audit, entry => entry.Detail.StartsWith($"{old} into {kept}.", StringComparison.Ordinal));
+    }
+
     private Task<MemberId> Has(string email) => league.Has(email, email[..email.IndexOf('@', StringComparison.Ordinal)], "Mayor", "Lodi");
 
     private async Task<string> Merge(MemberId from, MemberId into)

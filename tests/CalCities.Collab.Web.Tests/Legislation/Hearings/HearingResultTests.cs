@@ -93,7 +93,7 @@ public sealed class HearingResultTests : HearingMailSteps
 
             foreach (var bill in (await View()).Bills)
             {
-                var (words, told) = (last[$"{bill.Bill}@city.example"], bill.LastNotified?.Outcome);
+                var (words, told) = (last[$"{bill.Bill}@city.example"], bill.LatestNews?.Outcome);
                 var standing = words.StartsWith("An earlier notice was taken back", StringComparison.Ordinal) ? "" : words;
                 Assert.Equal(told is null ? "" : $"{bill.Number}: {told.InWords()}.", standing);
             }

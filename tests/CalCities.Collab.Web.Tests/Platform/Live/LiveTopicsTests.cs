@@ -285,6 +285,30 @@ public sealed class LiveTopicsTests
     }
 
     [Fact]
+    public async Task A_page_is_not_rendered_for_the_events_of_a_stream_that_it_may_not_see()
+    {
+        var stranger = log.Join("rt-member-01", new Seat(new GroupId("rt"), Role.Member));
+        var insider = log.Join("eq-chair", new Seat(Eq, Role.Chair));
+        var (thread, strangersPage) = (log.Of<ThreadEvent>(Wildfire.Stream), new Steps());
+        var opened = Opened(Readers.GroupOnly);
+        thread.Append(insider, opened);
+        await using var hidden = await log.Topics.Watch(
+            Wildfire, stranger, strangersPage.Take, cancel: TestContext.Current.CancellationToken);
+        await using var shown = await log.Topics.Watch(Wildfire, insider, new Steps().Take, cancel: TestContext.Current.CancellationToken);
+        thread.Append(insider, new ThreadEvent.Retitled(opened.By, "First"));
+        await Told(() => shown.Version == 2);
+        var renderings = strangersPage.Count;
+
+        foreach (var version in Enumerable.Range(3, 3))
+        {
+            thread.Append(insider, new ThreadEvent.Retitled(opened.By, $"Title {version}"));
+            await Told(() => shown.Version == version);
+        }
+
+        Assert.Equal(renderings, strangersPage.Count);
+    }
+
+    [Fact]
     public async Task Someone_without_an_account_sees_nothing()
     {
         Founded();

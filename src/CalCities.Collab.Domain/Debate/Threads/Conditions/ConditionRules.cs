@@ -58,7 +58,8 @@ internal static class ConditionRules
     public static Decision<ThreadEvent> Remove(ThreadBook book, ThreadCommand.RemoveCondition c, Actor.Person by)
     {
         var author = StrawPoll.ConditionsIn(book.Polls)?.Authors.ElementAtOrDefault(c.Choice)?.Member ?? default;
-        if (ThreadRights.Retract.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, author)) is { } forbidden)
+        var roles = ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, author);
+        if (ThreadRights.Retract.Validate(roles) is { } forbidden)
             return forbidden;
         if (Having(book, c.Choice) is not { } poll)
             return ConditionRefusals.ConditionGone;

@@ -64,7 +64,7 @@ internal static class OverviewRules
     }
 
     private static Refusal? ValidateMarking(ThreadBook book, Entry question, Actor.Person by) =>
-        ThreadRights.MarkAnswer.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, question.Author));
+        ThreadRights.MarkAnswer.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, question.Author));
 
     /// <summary>Why nothing can be built on this post, if so.</summary>
     public static Refusal? Unreadable(Entry? post) => post?.State switch

@@ -44,7 +44,8 @@ internal static class ProposalRules
     {
         if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal)
             return ProposalRefusals.ProposalGone;
-        if (ThreadRights.Retract.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
+        var roles = ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, proposal.Proposer);
+        if (ThreadRights.Retract.Validate(roles) is { } forbidden)
             return forbidden;
         if (proposal.WithdrawnBy is not null)
             return Decision<ThreadEvent>.Accept();
@@ -57,7 +58,8 @@ internal static class ProposalRules
     {
         if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal)
             return ProposalRefusals.ProposalGone;
-        if (ThreadRights.Retract.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
+        var roles = ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, proposal.Proposer);
+        if (ThreadRights.Retract.Validate(roles) is { } forbidden)
             return forbidden;
         if (proposal.WithdrawnBy is null)
             return Decision<ThreadEvent>.Accept();
@@ -85,7 +87,7 @@ internal static class ProposalRules
             return ProposalRefusals.WordingChanged;
         if (before?.Version == c.Version && before.Answer == answer)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [proposal.Proposer]) is { } held)
+        if (OwnCouncilRules.ValidateNotAddressing(context, [proposal.Proposer]) is { } held)
             return held;
         return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer) { IsByEmail = c.IsByEmail };
     }
@@ -96,7 +98,7 @@ internal static class ProposalRules
 
     public static Refusal? ValidateNewVersion(ThreadBook book, Proposal proposal, int read, Actor.Person by)
     {
-        if (ThreadRights.Reword.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
+        if (ThreadRights.Reword.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
             return forbidden;
         if (read != proposal.Version)
             return ProposalRefusals.WordingChanged;
@@ -130,7 +132,7 @@ internal static class ProposalRules
     public static GroupFact? GroupOf(ThreadBook book, DecisionContext context) => context.GetFact<GroupFact>(book.About.Group.Stream);
 
     private static Refusal? ValidateSource(Entry? post, DecisionContext context) =>
-        OverviewRules.Unreadable(post) ?? ThreadDecider.ValidateNotAddressingOwnCouncil(context, [post!.Author]);
+        OverviewRules.Unreadable(post) ?? OwnCouncilRules.ValidateNotAddressing(context, [post!.Author]);
 
     private static bool IsShown(ThreadBook book, Proposal proposal) =>
         proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden)

@@ -49,7 +49,7 @@ internal static class StrawPollRules
         ImmutableArray<MemberId> answered = poll.Kind == PollKind.Conditions
             ? [.. picks.Except(asked.PicksOf(by.Member)).Select(pick => asked.Authors[pick].Member)]
             : [asked.Asker];
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, answered) is { } held)
+        if (OwnCouncilRules.ValidateNotAddressing(context, answered) is { } held)
             return held;
         return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.BylineOf(book, by), picks) { IsByEmail = c.IsByEmail };
     }
@@ -83,7 +83,7 @@ internal static class StrawPollRules
     }
 
     private static Refusal? ValidateChanging(ThreadBook book, int number, Actor.Person by) => Find(book, number) is { } poll
-        ? ThreadRights.Retract.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, poll.Asker))
+        ? ThreadRights.Retract.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, poll.Asker))
         : ProposalRefusals.PollGone;
 
     /// <summary>A correction may keep a date that has passed since the poll began.</summary>

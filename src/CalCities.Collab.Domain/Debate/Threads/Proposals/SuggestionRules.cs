@@ -24,7 +24,7 @@ internal static class SuggestionRules
             return ProposalRefusals.TooManySuggestions;
         if (ProposalRules.OutOfOrder(book, words, context) is { } outOfOrder)
             return outOfOrder;
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [proposal.Proposer]) is { } refusal)
+        if (OwnCouncilRules.ValidateNotAddressing(context, [proposal.Proposer]) is { } refusal)
             return refusal;
         var number = proposal.Suggestions.Length + 1;
         return new ThreadEvent.ChangeSuggested(c.Proposal, number, c.Version, ThreadDecider.BylineOf(book, by), words, reason);
@@ -43,7 +43,7 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (proposal.With(suggestion) is not { } words)
             return ProposalRefusals.SuggestionOutdated;
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [suggestion.Author]) is { } held)
+        if (OwnCouncilRules.ValidateNotAddressing(context, [suggestion.Author]) is { } held)
             return held;
         return new ThreadEvent.ChangeAccepted(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by), words);
     }
@@ -52,7 +52,7 @@ internal static class SuggestionRules
     {
         if (ProposalRules.Shown(book, c.Proposal) is not { } proposal)
             return ProposalRefusals.ProposalGone;
-        if (ThreadRights.Reword.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
+        if (ThreadRights.Reword.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, proposal.Proposer)) is { } forbidden)
             return forbidden;
         if (Find(proposal, c.Suggestion) is not { } suggestion)
             return ProposalRefusals.SuggestionGone;
@@ -60,7 +60,7 @@ internal static class SuggestionRules
             return ProposalRefusals.AlreadyAccepted;
         if (suggestion.State == SuggestionState.Declined)
             return Decision<ThreadEvent>.Accept();
-        if (ThreadDecider.ValidateNotAddressingOwnCouncil(context, [suggestion.Author]) is { } held)
+        if (OwnCouncilRules.ValidateNotAddressing(context, [suggestion.Author]) is { } held)
             return held;
         return new ThreadEvent.ChangeDeclined(c.Proposal, c.Suggestion, ThreadDecider.BylineOf(book, by));
     }
@@ -69,7 +69,8 @@ internal static class SuggestionRules
     {
         if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal || Find(proposal, c.Suggestion) is not { } suggestion)
             return ProposalRefusals.SuggestionGone;
-        if (ThreadRights.Retract.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, suggestion.Author)) is { } forbidden)
+        var roles = ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, suggestion.Author);
+        if (ThreadRights.Retract.Validate(roles) is { } forbidden)
             return forbidden;
         if (suggestion.State == SuggestionState.Accepted)
             return ProposalRefusals.AlreadyAccepted;

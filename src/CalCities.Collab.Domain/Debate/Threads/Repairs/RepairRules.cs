@@ -98,7 +98,7 @@ internal static class RepairRules
     public static Decision<ThreadEvent> Reopen(ThreadBook book, Actor.Person by)
     {
         var right = book.About.IsDuplicate || book.About.IsRemoved ? ThreadRights.UndoClosing : ThreadRights.Chair;
-        if (right.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, book.ClosedBy!.Value)) is { } forbidden)
+        if (right.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, book.ClosedBy!.Value)) is { } forbidden)
             return forbidden;
         var reopened = new ThreadEvent.Reopened(ThreadDecider.BylineOf(book, by));
         return book.About.IsRemoved ? Decision<ThreadEvent>.Accept([reopened, new ThreadEvent.Restored(reopened.By)]) : reopened;

@@ -79,7 +79,7 @@ internal static class WithholdingRules
     }
 
     private static Refusal? Forbidden(ThreadBook book, Entry post, Actor.Person by) =>
-        ThreadRights.RequestWithholding.Validate(ThreadRights.To(by.Member, by.Profile, book.About.Group, post.Author));
+        ThreadRights.RequestWithholding.Validate(ThreadRights.RolesOf(by.Member, by.Profile, book.About.Group, post.Author));
 }
 
 public static class WithholdingRefusals

@@ -24,7 +24,7 @@ public sealed class ResultNotices : INoticeRules<HearingEvent, HearingView>
     public static int Version => 1;
 
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view) => view.Bills
-        .Where(bill => bill.LastNotified?.Version == recorded.Version)
+        .Where(bill => bill.LatestNews?.Version == recorded.Version)
         .SelectMany((bill, item) => For(new(recorded.Stream.Key), view, bill, item));
 
     /// <summary>The bill whose result a notice tells; null for other notices.</summary>
@@ -34,7 +34,7 @@ public sealed class ResultNotices : INoticeRules<HearingEvent, HearingView>
     private static NoticeAction[] For(HearingId hearing, HearingView view, BillHeard bill, int item)
     {
         var (subject, key, committeeKey) = (SubjectId.Of(hearing.Stream), $"result/{bill.Bill}", $"committee/{bill.Bill}");
-        if (bill.LastNotified is not { Outcome: { } outcome } told)
+        if (bill.LatestNews is not { Outcome: { } outcome } told)
             return [.. new[] { key, committeeKey }.Select(one => new Withdraw(subject, one) { IncludesEarlier = true })];
 
         var title = HearingNotices.TitleOf(hearing, view);

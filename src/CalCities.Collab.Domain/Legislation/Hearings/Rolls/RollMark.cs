@@ -9,18 +9,12 @@ public sealed record RollMark(int Round, MemberVote Vote, bool IsByStaff)
     public static ImmutableArray<MemberVote> VotesOn(BillHeard bill) =>
         [.. bill.Marks.Where(mark => mark.Round == bill.Round).Select(mark => mark.Vote)];
 
-    /// <summary>
-    /// Called after a report was struck (taken back). If nothing else is reported of the roll call, its votes are removed too.
-    /// Only staff can remove the votes that staff entered.
-    /// </summary>
-    internal static BillHeard WithoutVotesOfStruckRoll(BillHeard bill, Byline by)
-    {
-        var isRollStillReported = OpenRoll.Reports(bill).Count > 0;
-        if (bill.HasReportedResult || isRollStillReported)
-            return bill;
+    internal static bool HasResultOrOpenRoll(BillHeard bill) => bill.HasReportedResult || OpenRoll.Reports(bill).Count > 0;
 
-        var isStruckByStaff = by.Duty == Duty.Staff;
-        var remaining = bill.Marks.RemoveAll(mark => mark.Round == bill.Round && (isStruckByStaff || !mark.IsByStaff));
+    /// <summary>Removes the votes of the bill's latest roll call. Only staff can remove the votes that staff entered.</summary>
+    internal static BillHeard WithoutVotesOfRoll(BillHeard bill, bool isRemovedByStaff)
+    {
+        var remaining = bill.Marks.RemoveAll(mark => mark.Round == bill.Round && (isRemovedByStaff || !mark.IsByStaff));
         return bill with { Marks = remaining };
     }
 

@@ -11,13 +11,13 @@ internal static class WritingBox
     public static Task<PostAnswer> Post(
         this IRenderedComponent<Composer> box, string text, WrittenPost? written = null, string? audience = null) => box.InvokeAsync(() =>
     {
-        box.Instance.TakePart((written ??= Written).Revision, 0, text);
+        box.Instance.ReceiveTextPart((written ??= Written).Revision, 0, text);
         return box.Instance.Post(written, audience ?? box.Find(".composer").GetAttribute("data-audience"));
     });
 
     public static Task<bool> Save(this IRenderedComponent<Composer> box, string text, WrittenPost written) => box.InvokeAsync(() =>
     {
-        box.Instance.TakePart(written.Revision, 0, text);
+        box.Instance.ReceiveTextPart(written.Revision, 0, text);
         return box.Instance.SaveDraft(written);
     });
 }

@@ -4,27 +4,27 @@ namespace CalCities.Collab.Hearings;
 /// <param name="Outcome">Null where the result was taken back.</param>
 /// <param name="IsUpdate">What they were told before was true in its time.</param>
 /// <param name="Wrong">What they were told before, if that was wrong.</param>
-public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsUpdate, HearingOutcome? Wrong)
+public sealed record OutcomeNews(HearingOutcome? Outcome, long Version, bool IsUpdate, HearingOutcome? Wrong)
 {
     /// <summary>How often members' votes were corrected. It tells two results apart that read alike.</summary>
     public int NameCorrections { get; init; }
 
     /// <summary>It keeps its version unless there is something to tell. A source that only confirms the result is no news.</summary>
-    internal static ToldOutcome? After(BillHeard bill, long version)
+    internal static OutcomeNews? After(BillHeard bill, long version)
     {
-        var (told, now) = (bill.LastNotified?.Outcome, bill.ConfirmedOutcome());
+        var (told, now) = (bill.LatestNews?.Outcome, bill.ConfirmedOutcome());
         if (told is null || now is null)
-            return told is null && now is null ? bill.LastNotified : Next(wrong: told ?? bill.LastNotified?.Wrong);
+            return told is null && now is null ? bill.LatestNews : Next(wrong: told ?? bill.LatestNews?.Wrong);
         if (now.Contradicts(told))
             return Next(wrong: CameBefore(told, now, bill) ? null : told);
         if (now.MayReturn && !told.MayReturn)
             return Next(wrong: null);
         // A notice gets its reader's legislators when it is read, so names that come later are told too.
-        return now.Votes.IsEmpty ? bill.LastNotified : bill.LastNotified! with { Outcome = told with { Votes = now.Votes } };
+        return now.Votes.IsEmpty ? bill.LatestNews : bill.LatestNews! with { Outcome = told with { Votes = now.Votes } };
 
-        ToldOutcome Next(HearingOutcome? wrong) => new(now, version, IsUpdate: told is not null && wrong is null, wrong)
+        OutcomeNews Next(HearingOutcome? wrong) => new(now, version, IsUpdate: told is not null && wrong is null, wrong)
         {
-            NameCorrections = (bill.LastNotified?.NameCorrections ?? 0)
+            NameCorrections = (bill.LatestNews?.NameCorrections ?? 0)
                 + (wrong is not null && now?.VotesThatDiffer(wrong).Any() is true ? 1 : 0),
         };
     }
