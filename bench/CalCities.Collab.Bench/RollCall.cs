@@ -83,7 +83,7 @@ internal static class RollCall
         }
     }
 
-    /// <summary>As the scoreboard says it to a screen reader.</summary>
+    /// <summary>As the seat chart says it to a screen reader.</summary>
     public static string Tally(int yes, int no) => string.Create(CultureInfo.InvariantCulture, $"{yes} yes, {no} no,");
 
     /// <summary>Times are milliseconds; a lag is from the last acknowledgement until a page shows the count.</summary>

@@ -1,4 +1,4 @@
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Positions;
 using CalCities.Collab.ToDos;

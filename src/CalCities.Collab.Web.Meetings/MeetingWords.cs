@@ -1,5 +1,5 @@
 using System.Globalization;
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Preparing;
@@ -191,7 +191,9 @@ public static class MeetingWords
     /// <summary>The one sentence in which every page tells the quorum.</summary>
     public static string Quorum(Session session)
     {
-        var (seats, vacant) = (session.Roll.AllSeats, session.Roll.AllSeats - session.Roll.Filled);
+        // A body whose quorum counts only filled seats isn't told of its vacancies here.
+        var seats = session.Rules.Quorum.Of == QuorumOf.FilledSeats ? session.Roll.Filled : session.Roll.AllSeats;
+        var vacant = seats - session.Roll.Filled;
         return $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {seats} present, {session.QuorumNeeded} needed"
             + (vacant > 0 ? $" ({vacant} vacant)" : "");
     }

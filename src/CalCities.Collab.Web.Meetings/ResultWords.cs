@@ -1,4 +1,4 @@
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Voting;
@@ -48,7 +48,7 @@ public static class ResultWords
     /// <summary>Null where nothing was counted: the vote was voided while it was open, or was by consent or by voice.</summary>
     public static Score? ScoreOf(VoteDone done) => done.Why is { IsCounted: true } why ? Score.Of(why) : null;
 
-    /// <summary>What a scoreboard says above the count.</summary>
+    /// <summary>What stands above a closed vote's seat chart.</summary>
     public static (string Words, bool? IsCarried) HeadlineOf(VoteDone done)
     {
         var isCarried = done is { Stands: true, Why.IsDecided: true } ? done.IsAdopted && !done.AdoptsNothing : (bool?)null;

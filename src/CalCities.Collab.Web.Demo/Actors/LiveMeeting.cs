@@ -12,7 +12,7 @@ internal sealed class LiveMeeting(DemoStage stage, DemoAudience audience, Meetin
     /// <summary>About four hours of watching.</summary>
     private const int MaxMeetingsADay = 40;
 
-    /// <summary>Of 42 members. The quorum is 32, and a visitor's personas come and go.</summary>
+    /// <summary>Of 42 members. The quorum is 22, and a visitor's personas come and go.</summary>
     private const int ActorsPresent = 35;
 
     /// <summary>More cues than it takes to end one meeting and reach a vote in the next.</summary>

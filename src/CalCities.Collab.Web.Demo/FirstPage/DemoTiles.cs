@@ -1,4 +1,5 @@
 using CalCities.Collab.Demo.Actors;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Hearings.Watching;
 using CalCities.Collab.Live;
@@ -12,10 +13,11 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Demo.FirstPage;
 
 /// <summary>What one tile shows. Equal ones aren't sent again.</summary>
-/// <param name="Marks">A letter for each voter: y, n, a for an abstention, or w while waiting.</param>
-public sealed record Tile(string Id, string Job, string Title, bool IsLive, string Score = "", string Meaning = "", string Marks = "")
+public sealed record Tile(string Id, string Job, string Title, bool IsLive, string Meaning = "")
 {
     public StanceTally? Stances { get; init; }
+
+    public Score? Score { get; init; }
 
     public (string By, string Words)? Post { get; init; }
 }
@@ -41,11 +43,15 @@ internal sealed class DemoTiles(
             var watched = WatchedHearing.Of(view, background, now);
             if (watched.Featured is not { Heard: var bill } featured)
                 return tile;
-            var marks = string.Concat(ShownRoll.Tiles(bill, id, background)
-                .Select(member => member.Ballot switch { Bills.Ballot.Aye => 'y', Bills.Ballot.No => 'n', _ => 'w' }));
-            var meaning = OpenRoll.Of(bill) is { } roll ? ShownRoll.Prospect(roll, background.Members) : HearingWords.LastOf(bill);
-            return new(tile.Id, tile.Job, $"{bill.Number} in {id.House} {view.Committee}", watched.IsLive, ScoreOf(marks),
-                Sentences(meaning, featured.Position?.InWords()), marks);
+            var roll = OpenRoll.Of(bill);
+            var meaning = roll is null ? HearingWords.LastOf(bill) : ShownRoll.Prospect(roll, background.Members);
+            var title = $"{bill.Number} in {id.House} {view.Committee}";
+            return new(tile.Id, tile.Job, title, watched.IsLive, Sentences(meaning, featured.Position?.InWords()))
+            {
+                Score = roll is null
+                    ? ShownRoll.ScoreWithoutOpenRoll(featured, watched, background.Members)
+                    : ShownRoll.ScoreOf(roll, background.Members, featured.Position?.AsksForAye()),
+            };
         }
     }
 
@@ -65,16 +71,20 @@ internal sealed class DemoTiles(
         if (view is not { Session: { } session, Plan: { } plan } || plan.Find(session.Item ?? 0) is not { } item)
             return new("vote", "Vote", "The committee is about to meet", IsLive: false);
         var decided = session.Top is null ? session.Results.LastOrDefault() : null;
-        var ballots = (session.Vote ?? decided?.Vote)?.Ballots;
-        var marks = string.Concat(session.Taking.Select(seat => ballots?.TryGetValue(seat.Holder.Value, out var choice) is true
-            ? choice switch { Choice.Yes => 'y', Choice.No => 'n', _ => 'a' }
-            : 'w'));
-        var meaning = decided is not null ? (decided.IsAdopted ? "The motion carried." : "The motion failed.")
-            : session.Vote is null ? "A motion is on the floor."
-            : $"{marks.Count(mark => mark == 'w')} still to vote.";
+        var meaning = decided switch
+        {
+            { IsAdopted: true } => "The motion carried.",
+            not null => "The motion failed.",
+            null => session.Vote is null ? "A motion is on the floor." : "The vote is open.",
+        };
         var moved = (session.Top ?? decided?.Motion)?.Words.Position is { } position ? $"{MotionText.Of(position)} " : "";
-        return new("vote", "Vote", moved + item.Text.Title, session.Vote is not null, ScoreOf(marks), meaning, marks);
+        return new("vote", "Vote", moved + item.Text.Title, session.Vote is not null, meaning) { Score = ScoreOf(view, decided) };
     }
 
-    private static string ScoreOf(string marks) => HearingWords.Tally(marks.Count(mark => mark == 'y'), marks.Count(mark => mark == 'n'));
+    private static Score? ScoreOf(MeetingView view, VoteDone? decided)
+    {
+        if (view.Session!.Vote is not null)
+            return SharedTally.Of(view).Score;
+        return decided is null ? new Score(0, 0) { Awaited = view.Session.Attending } : ResultWords.ScoreOf(decided);
+    }
 }

@@ -1,4 +1,4 @@
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings.Floor;
@@ -14,6 +14,7 @@ public sealed class SharedTally
     private readonly Lazy<ImmutableSortedDictionary<string, Choice>> ballots;
     private readonly Lazy<ImmutableArray<MeetingSeat>> voters;
     private readonly Lazy<VoteResult> why;
+    private readonly Lazy<SeatCount> seats;
     private readonly Lazy<int> answered, awaited, entered, needed;
 
     private SharedTally(MeetingView view, Session session, BallotBox vote)
@@ -25,6 +26,7 @@ public sealed class SharedTally
         awaited = new(() => view.Awaited.Length);
         entered = new(() => Ballots.Keys.Count(seat => view.BallotOf(vote.Vote, new(seat))?.IsEntered == true));
         needed = new(() => Why.NeededWith(Awaited));
+        seats = new(() => Score.ToSeats());
     }
 
     /// <inheritdoc cref="Teller.Counting" />
@@ -49,6 +51,8 @@ public sealed class SharedTally
     public int Needed => needed.Value;
 
     public Score Score => Score.Of(Why) with { Awaited = Awaited, Needed = Needed };
+
+    public SeatCount Seats => seats.Value;
 
     /// <summary>Only of a view with an open vote.</summary>
     public static SharedTally Of(MeetingView view) => Known.Get(view, static view => new(view, view.Session!, view.Session!.Vote!));

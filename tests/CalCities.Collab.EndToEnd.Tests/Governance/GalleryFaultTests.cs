@@ -66,7 +66,7 @@ public sealed class GalleryFaultTests(Chromium chromium)
     }
 
     private static Task Shows(Visitor visitor, params string[] counts) =>
-        Assertions.Expect(visitor.Page.Locator("#count .numbers b:is(.yes b, .no b)")).ToHaveTextAsync(counts);
+        Assertions.Expect(visitor.Page.Locator("#count .key > :has([href$='#yes'], [href$='#no']) > b")).ToHaveTextAsync(counts);
 
     private static async Task<(OpenVote, System.Net.CookieContainer[])> Assemble(HubDatabase database)
     {

@@ -171,7 +171,7 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await Assertions.Expect(Part(recused, "Vote")).ToContainTextAsync("You are recused from this item and have no ballot.");
         await using var wall = await chromium.Visit(hub.Address, new(1920, 1080));
         await wall.SignIn("follower", $"{Meeting}/screen");
-        await Assertions.Expect(wall.Page.Locator(".numbers > :is(.yes, .no)")).ToHaveTextAsync(["0 ✓ Yes", "2 ✕ No"]);
+        await Assertions.Expect(wall.Page.Locator(".figure")).ToHaveTextAsync("0–2");
         await Look("vote-open", chair, clerk, keyboard, phone, recused, wall);
         await Choose(chair, "Other actions", "Void vote 3");
         await chair.Page.GetByLabel("Why?").FillAsync("The wording was read wrongly.");

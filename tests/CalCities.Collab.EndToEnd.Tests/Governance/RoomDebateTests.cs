@@ -47,7 +47,7 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         await phone.WritingBox().FillAsync(Unsent);
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await Press(phone, "Yes");
-        await Expect(Part(phone, "Vote").Locator(".numbers")).ToContainTextAsync("1 ✓ Yes");
+        await Expect(Part(phone, "Vote").Locator(".key")).ToContainTextAsync("1 Yes");
         await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);
         Assert.Empty(await phone.SeriousBarriers());
         foreach (var voter in SmallCommittee.Members[1..].Append(new(Chair)))

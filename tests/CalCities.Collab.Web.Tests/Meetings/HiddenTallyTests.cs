@@ -46,7 +46,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
     /// <summary>Every way out, and whether the result leaves by it.</summary>
     private static readonly (string Name, bool TellsTheResult, Func<Person, Task<string>> Read)[] WaysOut =
     [
-        ("the room, with ballots, hemicycle, spoken tally and minutes", true, who => Seen(who.Room)),
+        ("the room, with ballots, seat chart, spoken tally and minutes", true, who => Seen(who.Room)),
         ("the room's screen", true, who => Seen(who.Screen)),
         ("the room's first look", true, FirstLookAtRoom),
         ("the screen's first look", true, async who => (await who.Browser.FirstLook("/meetings/june/screen")).InnerHtml),
@@ -133,7 +133,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         foreach (var person in people)
         {
             await person.Screen.WaitForAssertionAsync(
-                () => Assert.Equal(["3", "1"], person.Screen.FindAll(".numbers b").Select(count => count.TextContent)), Patience);
+                () => Assert.Equal("3–1", person.Screen.Find(".figure").TextContent), Patience);
             await person.Room.WaitForAssertionAsync(() => Assert.Contains("Adopted: 3 Yes, 1 No", person.Room.Markup, StringComparison.Ordinal), Patience);
         }
 

@@ -169,7 +169,7 @@ public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shar
         await Say(ana, Main, "p1");
 
         Task Counts(int supporters) => stage.WaitForAssertionAsync(
-            () => Assert.Equal(supporters, stage.FindComponent<StanceBar>().Instance.Of.Total), Patience);
+            () => Assert.Equal(supporters, stage.FindComponent<Design.Seats.SeatChart>().Instance.Of.Groups[0].Count), Patience);
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed partial class RoomTests
 
         var closed = RoomOf(Do(meeting, Chair, new MeetingCommand.CloseVote(1)), Clerk);
 
-        Assert.Equal(["✕ Arcata: No", "✓ Biggs: Yes", "✓ Davis: Yes"], Names(closed), StringComparer.Ordinal);
+        Assert.Equal(["Arcata: No", "Biggs: Yes", "Davis: Yes"], Names(closed), StringComparer.Ordinal);
 
         IEnumerable<string> Names(Room room) =>
             Render<WallTally>(p => p.Add(c => c.Room, room).Add(c => c.Result, room.Session!.Results.LastOrDefault()))

@@ -194,7 +194,7 @@ public sealed partial class RoomTests
         var closed = Closed(Debated(TallyPolicy.Live), Choice.Yes, Choice.Yes, Choice.Yes);
         string Card(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
 
-        Assert.Contains("Adopted 3–0", Card(closed), StringComparison.Ordinal);
+        Assert.Contains("3 yes, 0 no, 0 abstaining", Card(closed), StringComparison.Ordinal);
         Assert.DoesNotContain("Adopted", Card(Do(closed, Chair, new FinishItem())), StringComparison.Ordinal);
     }
 

@@ -12,23 +12,24 @@ namespace CalCities.Collab.Meetings;
 
 using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
 
-/// <summary>The scoreboard, and what a long meeting's page holds.</summary>
+/// <summary>The seat chart, and what a long meeting's page holds.</summary>
 public sealed partial class RoomTests
 {
     [Fact]
-    public void The_scoreboard_has_the_count_and_the_votes_needed_and_stays_until_the_item_is_finished()
+    public void The_seat_chart_has_the_count_and_the_votes_needed_and_stays_until_the_item_is_finished()
     {
         var first = Do(VoteOpen(TallyPolicy.Live), Ana, new Cast(1, Ana.Member, Choice.Yes, 1));
         var open = Do(first, Ben, new Cast(1, Ben.Member, Choice.No, 1));
         var closed = Do(Do(open, Chair, new Cast(1, Chair.Member, Choice.Yes, 1)), Chair, new CloseVote(1));
 
-        Assert.Equal(["1 ✓ Yes", "1 ✕ No", "1 to vote"], CardOf(open, Ana).FindAll(".numbers > span").Select(Words));
-        Assert.Equal("2 Yes needed if all vote", Words(CardOf(open, Ana).Find(".needed")));
-        Assert.Equal("--needed: 2; --seats: 3", CardOf(open, Chair).Find(".mark").GetAttribute("style"));
+        Assert.Equal(["1 Yes", "1 to vote", "1 No"], CardOf(open, Ana).FindAll(".key > span").Select(Words));
+        Assert.Equal("1–1 2 needed", Words(CardOf(open, Ana).Find(".middle")));
+        Assert.Equal("1 Yes 1 to vote 1 No 2 needed", Words(CardOf(open, Chair).Find(".key")));
         Assert.Contains("Still to vote: Mayor, Davis.", CardOf(open, Ana).Markup, StringComparison.Ordinal);
-        Assert.All([Chair, Ana], who => Assert.Equal("✓ Adopted 2–1", Words(CardOf(closed, who).Find(".outcome"))));
+        Assert.All([Chair, Ana], who => Assert.Equal(
+            ["Adopted", "2 yes, 1 no, 0 abstaining. It needed 2."], CardOf(closed, who).FindAll(".outcome, .standing").Select(Words)));
         Assert.Equal(["✓ Yes", "✕ No", "✓ Yes"], NameTaps.Tiles(RoomOf(closed, Chair)).Select(tile => tile.Note));
-        Assert.Empty(CardOf(Do(closed, Chair, new FinishItem()), Ana).FindAll(".scoreboard"));
+        Assert.Empty(CardOf(Do(closed, Chair, new FinishItem()), Ana).FindAll(".seat-chart"));
     }
 
     [Fact]
@@ -36,8 +37,8 @@ public sealed partial class RoomTests
     {
         var open = Do(VoteOpen(TallyPolicy.AfterClose), Ana, new Cast(1, Ana.Member, Choice.Yes, 1));
 
-        Assert.Equal("1 of 3 has answered", Words(CardOf(open, Chair).Find(".numbers")));
-        Assert.Empty(CardOf(open, Ben).FindAll(".numbers, .shares"));
+        Assert.Equal("1 of 3 has answered.", Words(CardOf(open, Chair).Find(".standing")));
+        Assert.Empty(CardOf(open, Ben).FindAll(".seat-chart"));
     }
 
     [Fact]

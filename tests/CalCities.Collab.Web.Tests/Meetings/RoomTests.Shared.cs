@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Bunit;
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.RollTaking;
@@ -33,12 +33,12 @@ public sealed partial class RoomTests
             Assert.Equal(
                 (why.Count, view.Awaited.Length, why.NeededWith(view.Awaited.Length)), (tally.Why.Count, tally.Awaited, tally.Needed));
             var counted = tally.Voters.Where(seat => tally.Ballots.ContainsKey(seat.Holder.Value) || view.Awaited.Contains(seat.Holder));
-            var picture = Render<Hemicycle>(p => p.Add(c => c.Of, tally.Score));
+            var picture = Render<SeatChart>(p => p.Add(c => c.Of, tally.Seats));
             Assert.Equal(
                 counted.Select(seat => tally.Ballots.TryGetValue(seat.Holder.Value, out var choice) ? choice : (Choice?)null)
                     .OrderBy(choice => choice switch { Choice.Yes => 0, null => 1, Choice.Abstain => 2, _ => 3 })
-                    .Select(choice => choice switch { Choice.Yes => " green", Choice.No => " red", null => "", _ => " gray" }),
-                picture.FindAll("circle").Select(seat => seat.Closest(".seat")!.GetAttribute("class")!["seat".Length..]));
+                    .Select(choice => choice switch { Choice.Yes => "yes", Choice.No => "no", null => "empty", _ => "abstain" }),
+                picture.FindAll(".arc use").Select(seat => seat.GetAttribute("href")!.Split('#')[1]));
         }
     }
 

@@ -88,7 +88,7 @@ public sealed partial class RoomTests
 
         Assert.StartsWith("Your objection came too late", kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(adopted, Ana)));
-        Assert.Equal("✓ Adopted without objection", Words(card.Find(".outcome")));
+        Assert.Equal("Adopted without objection", Words(card.Find(".outcome")));
     }
 
     [Fact]

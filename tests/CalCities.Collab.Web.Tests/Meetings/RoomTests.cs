@@ -1,6 +1,5 @@
 using AngleSharp.Dom;
 using Bunit;
-using CalCities.Collab.Design.Scores;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Actions;
@@ -45,13 +44,13 @@ public sealed partial class RoomTests : BunitContext
         var vote = Render<VoteCard>(p => p.Add(c => c.Room, room));
         var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
-        Assert.Empty(vote.FindAll(".hemicycle"));
+        Assert.Empty(vote.FindAll(".seat-chart"));
         Assert.Contains("The tally appears after the chair closes the vote.", vote.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(" to vote", vote.Markup, StringComparison.Ordinal);
         Assert.Equal(["Seat", "Status"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
         Assert.Equal("Vote 1 is open. Roll call.", Spoken.After(null, room).Sentence);
         Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ana)))), StringComparer.Ordinal);
-        Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".hemicycle .seat.red"));
+        Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".arc [href$=no]"));
     }
 
     [Fact]
@@ -180,7 +179,7 @@ public sealed partial class RoomTests : BunitContext
 
         Assert.Equal([new MeetingCommand.CloseVote(1)], sent.Select(one => one.Command));
         Assert.Empty(vote.FindAll("button, a, input"));
-        Assert.Equal("✕ Amendment failed 0–3", Words(vote.Find(".outcome")));
+        Assert.Equal("Amendment failed", Words(vote.Find(".outcome")));
         await Assert.ThrowsAnyAsync<Exception>(() => close.ClickAsync(new()));
         Assert.Single(sent);
 
@@ -331,32 +330,6 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
 
         Assert.Equal("Yes: The committee adopts this motion. No: the motion fails.", Words(card.Find(".effects")));
-    }
-
-    [Theory]
-    [InlineData(5)]
-    [InlineData(31)]
-    [InlineData(42)]
-    [InlineData(63)]
-    [InlineData(120)]
-    [InlineData(476)]
-    public void Every_seat_of_the_picture_stands_apart_within_its_frame(int seats)
-    {
-        var card = Render<Hemicycle>(p => p.Add(c => c.Of, new Design.Scores.Score(0, 0) { Awaited = seats }));
-
-        var frame = card.Find("svg").GetAttribute("viewBox")!.Split(' ').Select(int.Parse).ToArray();
-        var circles = card.FindAll("circle").Select(circle => (X: int.Parse(circle.GetAttribute("cx")!, null), Y: int.Parse(circle.GetAttribute("cy")!, null), R: int.Parse(circle.GetAttribute("r")!, null))).ToArray();
-
-        Assert.Equal(seats, circles.Length);
-        Assert.All(circles, seat => Assert.True(seat.X >= seat.R && seat.X <= frame[2] - seat.R && seat.Y >= seat.R && seat.Y <= frame[3] - seat.R, $"{seat} is outside of {frame[2]} × {frame[3]}."));
-        for (var one = 0; one < circles.Length; one++)
-        {
-            for (var other = 0; other < one; other++)
-            {
-                var (a, b) = (circles[one], circles[other]);
-                Assert.True(Math.Pow(a.X - b.X, 2) + Math.Pow(a.Y - b.Y, 2) >= 4 * a.R * a.R, $"{a} and {b} lie on one another.");
-            }
-        }
     }
 
     private static IEnumerable<string> Ballots(IRenderedComponent<VoteCard> card) =>

@@ -37,7 +37,7 @@ scripts:
     with:
       rules:
         order: Rosenberg
-        quorum: { share: &half { numerator: 1, denominator: 2 }, exceed: true, of: Seats }
+        quorum: { share: &half { numerator: 1, denominator: 2 }, exceed: true, of: FilledSeats }
         main: { base: Cast, share: *half, exceed: true, abstentions: Ignored }
         tie: Fails
         notVotingIsPresent: true

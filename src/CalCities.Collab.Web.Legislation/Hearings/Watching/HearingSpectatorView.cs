@@ -20,22 +20,21 @@ internal sealed record HearingSpectatorView(HearingId Hearing, HearingBackground
             return new(id, view, background, watched.IsLive, watched.Featured?.Heard.Bill) { Today = California.Day(now) };
         });
 
-    /// <summary>A member's vote changes only "now" and "members", which are small.</summary>
+    /// <summary>A member's vote changes only "now", which is small.</summary>
     public static IEnumerable<Part> PartsOf(
         HearingId id, HearingAudience audience, HearingView view, HearingBackground background, DateTimeOffset now)
     {
         var watched = WatchedHearing.Of(view, background, now);
         var (featured, source) = (watched.Featured?.Heard, HearingSource.Of(id, view, watched, now));
         var toConfirm = audience == HearingAudience.Staff ? view.Unconfirmed().Count() : 0;
-        var tiles = ShownRoll.Tiles(featured, id, background).ToImmutableArray();
+        var seats = ShownRoll.SeatsOf(featured, id, background).ToImmutableArray();
         yield return Part.Of<HearingSittingPart>("sitting", (view, watched.IsLive, toConfirm),
             (nameof(HearingSittingPart.Id), id), (nameof(HearingSittingPart.View), view), (nameof(HearingSittingPart.Watched), watched),
             (nameof(HearingSittingPart.ToConfirm), toConfirm));
         yield return Part.Of<HearingSourcePart>("source", source, (nameof(HearingSourcePart.Source), source));
         yield return Part.Of<HearingNowPart>("now", (view, background, watched.IsLive),
-            (nameof(HearingNowPart.Watched), watched), (nameof(HearingNowPart.Members), background.Members));
-        yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles),
-            (nameof(HearingMembersPart.AsksForAye), watched.Featured?.Position?.AsksForAye()));
+            (nameof(HearingNowPart.Watched), watched), (nameof(HearingNowPart.Members), background.Members),
+            (nameof(HearingNowPart.Seats), seats));
         yield return Part.Of<HearingNextPart>("next", (id, watched.Next), (nameof(HearingNextPart.Next), watched.Next));
         var reported = featured is { Reports.IsEmpty: false } or { HasOfficialResult: true } ? featured : null;
         yield return Part.Of<HearingLogPart>("log", (id, reported), (nameof(HearingLogPart.Heard), reported));

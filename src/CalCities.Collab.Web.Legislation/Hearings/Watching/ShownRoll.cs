@@ -1,12 +1,12 @@
 using CalCities.Collab.Bills;
-using CalCities.Collab.Design.Scores;
+using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Hearings.ResultNews;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Hearings.Watching;
 
 /// <param name="Ballot">Null where the votes aren't known by name.</param>
-public sealed record MemberTile(LegislatorId? Legislator, string Name, Ballot? Ballot, string Words);
+public sealed record CommitteeSeat(LegislatorId? Legislator, string Name, Ballot? Ballot, string Words);
 
 /// <summary>A roll as watchers see it.</summary>
 public static class ShownRoll
@@ -21,14 +21,15 @@ public static class ShownRoll
     }
 
     /// <summary>The committee's members, with their votes on this bill where those are known.</summary>
-    public static IEnumerable<MemberTile> Tiles(BillHeard? bill, HearingId hearing, HearingBackground background)
+    public static IEnumerable<CommitteeSeat> SeatsOf(BillHeard? bill, HearingId hearing, HearingBackground background)
     {
         var members = background.Members?.All ?? [];
         if (bill is null || hearing.IsFloor || VotesOn(bill, hearing, background) is not { IsEmpty: false } votes)
-            return members.Select(one => new MemberTile(one.Legislator, one.Name, null, LegislatorWords.Role(one.Role)));
+            return members.Select(one => new CommitteeSeat(one.Legislator, one.Name, null, LegislatorWords.Role(one.Role)));
         var silent = OpenRoll.Of(bill) is null ? "Didn’t vote" : "Not yet";
         return from vote in votes
-               select new MemberTile(vote.Legislator, vote.Name, vote.Ballot, vote.Ballot == Ballot.NotVoting ? silent : $"{vote.Ballot}");
+               let words = vote.Ballot == Ballot.NotVoting ? silent : $"{vote.Ballot}"
+               select new CommitteeSeat(vote.Legislator, vote.Name, vote.Ballot, words);
     }
 
     /// <summary>Without the committee's members, it has no votes needed and nobody awaited.</summary>
@@ -40,10 +41,27 @@ public static class ShownRoll
         WantsNo = asksForAye == false,
     };
 
+    /// <summary>A bill's result, or the committee's empty seats while the bill is up. Null if there is nothing to draw.</summary>
+    public static Score? ScoreWithoutOpenRoll(BillInFile bill, WatchedHearing watched, HearingMembers? members)
+    {
+        if (watched.UpNow != bill || members is null)
+            return FinalScoreOf(bill);
+        return new Score(0, 0) { Awaited = members.All.Length, Needed = members.AyesToPass, IsOfLegislators = true };
+    }
+
     /// <summary>Null until the bill has a result with a count. The result's words say how many ayes it needed.</summary>
-    public static Score? FinalScoreOf(BillInFile bill) => HearingWords.ResultOf(bill.Heard) is { Ayes: { } ayes, Noes: { } noes }
-        ? new(ayes, noes) { IsOfLegislators = true, WantsNo = bill.Position?.AsksForAye() == false }
-        : null;
+    private static Score? FinalScoreOf(BillInFile bill)
+    {
+        if (HearingWords.ResultOf(bill.Heard) is not { Ayes: { } ayes, Noes: { } noes } result)
+            return null;
+
+        return new Score(ayes, noes)
+        {
+            NotVoting = result.Votes.Count(vote => vote.Ballot == Ballot.NotVoting),
+            IsOfLegislators = true,
+            WantsNo = bill.Position?.AsksForAye() == false,
+        };
+    }
 
     /// <summary>"One more aye passes it."; empty where the committee's size isn't known.</summary>
     public static string Prospect(OpenRoll roll, HearingMembers? members)
@@ -61,14 +79,8 @@ public static class ShownRoll
         };
     }
 
-    /// <summary>"On call. 3 members haven’t voted."</summary>
-    public static string Explain(OpenRoll roll, HearingMembers? members)
-    {
-        var state = roll.IsOnCall ? "On call." : "The roll is open.";
-        return members is not null && NotVoted(roll, members) is > 0 and var left
-            ? $"{state} {Plural.Of(left, "member hasn’t", "members haven’t")} voted."
-            : state;
-    }
+    public static string Explain(OpenRoll roll) =>
+        roll.IsOnCall ? "On call: the roll stays open, so absent members can still vote." : "The roll is open.";
 
     private static int NotVoted(OpenRoll roll, HearingMembers members) => Math.Max(0, members.All.Length - roll.Ayes - roll.Noes);
 }

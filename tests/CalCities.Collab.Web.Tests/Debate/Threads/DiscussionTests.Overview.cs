@@ -30,7 +30,7 @@ public sealed partial class DiscussionTests
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
             () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)));
-        Assert.Equal("3 ▲ Support 0 ◆ If amended 3 ▼ Oppose", Words(page.Find(".sides")));
+        Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".seat-chart .key")));
         Assert.Equal("All sides agree: “Point 1” #3, Mayor, City b", Words(page.FindAll(".points li")[^1]));
 
         await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));

@@ -61,7 +61,7 @@ public sealed partial class DiscussionTests(GrainHost hub) : BunitContext, IClas
             ["Post 1 by Council Member, Arcata: Rates follow costs.", "Post 2 by Mayor, Davis: Noted."],
             page.FindAll("ol[aria-label=Posts] > li article").Select(post => $"{post.GetAttribute("aria-label")}: {post.QuerySelector(".words")!.TextContent.Trim()}"));
         Assert.Equal(("Replying to Council Member, Arcata", "Rates"), (Words(page.Find("#post-p2 .cited a")), Words(page.Find("#post-p2 .cited p"))));
-        Assert.Equal("1 ▲ Support", Words(page.Find(".sides > span")));
+        Assert.Equal("1 Support", Words(page.Find(".seat-chart .key > span")));
         Assert.Equal("Chair", page.Find("#post-p2 .chip").TextContent);
     }
 

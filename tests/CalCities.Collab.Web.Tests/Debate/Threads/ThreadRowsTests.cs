@@ -36,7 +36,7 @@ public sealed class ThreadRowsTests : BunitContext
 
         var rows = Render<ThreadRows>(p => p.Add(r => r.Rows, [row]).Add(r => r.Now, Now).Add(r => r.Empty, ""));
 
-        Assert.Equal("3 ▲ Support 0 ◆ If amended 2 ▼ Oppose", rows.Find(".sides").TextContent.Trim());
+        Assert.Equal("3 Support, 0 If amended, 2 Oppose.", rows.Find(".standing").TextContent);
         Assert.Equal("5 people: Mayor, Davis; Mayor, Ojai; …", rows.Find(".writers").TextContent);
     }
 

@@ -111,7 +111,7 @@ public sealed class HearingResultTests : HearingMailSteps
         var page = await davis.Read(Page);
         Assert.Equal(["5 more ayes pass it. The league opposes it.", "2 aye, 1 no, 9 to vote. 7 needed."],
             page.Says("#now :is(.meaning, .standing)"));
-        Assert.Equal(["Aye", "Aye"], page.Says("[data-side=theirs] b"));
+        Assert.Equal(["Aye", "Aye"], page.Says(".members.wants-no li:has([href$=yes]) b"));
         Assert.Equal(["AB 9001 is on call, and your Assemblymember for District 4 hasn’t voted yet."], page.Says("#own-votes b"));
         Assert.Equal(["Your Assemblymember for District 2 voted aye on AB 9001."], (await arcata.Read(Page)).Says("#own-votes p"));
         Assert.Equal(["Call the Capitol: (916) 555-0104", "I’m calling as Mayor of Davis about AB 9001. Please vote no."],
@@ -148,7 +148,7 @@ public sealed class HearingResultTests : HearingMailSteps
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));
 
         page = await davis.Read(Page);
-        Assert.Equal([$"Your {Legislator} voted aye on AB 9001, {side} the league.", $"{button}{About}", "9 aye, 2 no."],
+        Assert.Equal([$"Your {Legislator} voted aye on AB 9001, {side} the league.", $"{button}{About}", "9 aye, 2 no, 1 didn’t vote."],
             page.Says("#now .standing, #own-votes p > *"));
         var written = await davis.Read(page.QuerySelector("#own-votes a")!.GetAttribute("href")!);
         Assert.Contains(note, written.QuerySelector("main textarea")!.OuterHtml, StringComparison.Ordinal);
@@ -163,7 +163,7 @@ public sealed class HearingResultTests : HearingMailSteps
         await Do(reporter, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 2, "")));
         using var davis = await Host.Browser(mayor);
 
-        Assert.Equal(["Your Assemblymember for District 4 reportedly voted no on AB 9001.", "2 aye, 2 no."],
+        Assert.Equal(["Your Assemblymember for District 4 reportedly voted no on AB 9001.", "2 aye, 2 no, 8 didn’t vote."],
             (await davis.Read(Page)).Says("#now .standing, #own-votes p"));
         Assert.Empty((await davis.Read($"{Page}/note/{bill}")).Says("main textarea"));
     }
