@@ -2,7 +2,6 @@ using Bunit;
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Live;
 using CalCities.Collab.Meetings.Floor;
 
 namespace CalCities.Collab.Meetings;
@@ -98,13 +97,13 @@ public sealed class PassedOverTests : PagesOnAHub
         await SignIn(guest);
         var page = Render<HearingReportPage>(p => p.Add(x => x.Id, hearing.Value));
         await Shows(page, "ol.agenda .now .note", "Your note: Ours");   // what a page loads last
-        var before = page.FindComponents<Unchanged>().Select(row => row.Instance.ChildContent).ToList();
+        var before = page.FindComponents<ReportedBill>().Select(row => row.RenderCount).ToList();
 
         await Report(MomentKind.Held);
 
         await Shows(page, "ol.agenda .now");
-        Assert.Equal([true, false, true],
-            page.FindComponents<Unchanged>().Zip(before, (row, drawn) => ReferenceEquals(row.Instance.ChildContent, drawn)));
+        var isDrawnAgain = page.FindComponents<ReportedBill>().Zip(before, (row, countBefore) => row.RenderCount > countBefore);
+        Assert.Equal([false, true, false], isDrawnAgain);
 
         async Task Report(MomentKind kind) => Assert.IsType<Outcome.Recorded>(await Hub.Dispatcher.Execute(
             Caller.InProcess(staff), hearing, new($"{kind}"),

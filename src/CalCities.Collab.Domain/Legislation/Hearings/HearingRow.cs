@@ -19,7 +19,7 @@ public sealed record HearingBillRow(
 
     public DateTimeOffset? LastReport { get; init; }
 
-    /// <summary>Its <see cref="BillHeard.ConfirmedOutcome"/> outcome, without the members' names.</summary>
+    /// <summary>Its <see cref="BillHeard.ConfirmedOutcome"/>, without the members' names.</summary>
     public HearingOutcome? Outcome { get; init; }
 
     /// <summary>Empty where the hub doesn't have the bill.</summary>

@@ -32,7 +32,7 @@ public sealed record Certificate(BriefingId Briefing, BriefingPlan Plan, Registr
     ];
 
     private string Minutes =>
-        FormattableString.Invariant($"Minutes announcePresence: {Holder.Minutes} of {Plan.Minutes}{ByStaff(Holder.AreMinutesCorrected)}");
+        FormattableString.Invariant($"Minutes present: {Holder.Minutes} of {Plan.Minutes}{ByStaff(Holder.AreMinutesCorrected)}");
 
     private string Polls =>
         FormattableString.Invariant($"Polls answered: {Holder.PollsAnswered} of {PollsAsked}{ByStaff(Holder.CorrectedPolls is not null)}");
