@@ -29,7 +29,8 @@ function meaningOf(control) {
 
 /** @param {Element} control Safari before 17.4 can only say whether it has a box. */
 const isVisible = control => control.checkVisibility?.() ?? control.getClientRects().length > 0;
-const isSamePlace = (one, other) => ['x', 'y', 'width', 'height'].every(edge => one[edge] === other[edge]);
+// A browser scrolls by whole pixels to keep a part in place while the page grows above it, which can leave it a fraction off.
+const isSamePlace = (one, other) => ['x', 'y', 'width', 'height'].every(edge => Math.abs(one[edge] - other[edge]) < 1);
 const isNear = (one, other) => Math.hypot(one.x - other.x, one.y - other.y) <= fingertip;
 const stays = (was, is) => is?.name === was.name && isSamePlace(is.place, was.place);
 
