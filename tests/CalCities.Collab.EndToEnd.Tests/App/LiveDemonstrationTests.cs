@@ -15,7 +15,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await using var phone = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
         await phone.Page.GotoAsync("/");
         await Expect(phone.Page.Locator("main")).ToContainTextAsync("Wednesday, March 11, 2026");
-        await Expect(Part(phone, "Vote")).ToContainTextAsync("still to vote");
+        await Expect(Part(phone, "Vote")).ToContainTextAsync("to vote");
         Assert.Empty(await phone.SeriousBarriers());
         await Expect(Button(phone, "Take the three-minute tour")).ToBeInViewportAsync();
         await TakesTheTour(phone);

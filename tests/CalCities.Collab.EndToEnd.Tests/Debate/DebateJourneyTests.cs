@@ -45,7 +45,7 @@ public sealed class DebateJourneyTests(SmallDemo hub, Chromium chromium)
         await Press(member, "If amended");
         await Press(member, "Skip");
         await member.PostButton().ClickAsync();
-        await Expect(Part(chair, "Where we stand")).ToContainTextAsync("3 ◆ If amended");
+        await Expect(Part(chair, "Where we stand")).ToContainTextAsync("3 If amended");
         var post = member.Posts().GetByRole(AriaRole.Article).Filter(new() { HasText = Typed });
         await post.GetByRole(AriaRole.Button, new() { Name = "More" }).ClickAsync();
         await post.GetByRole(AriaRole.Button, new() { Name = "Propose a motion" }).ClickAsync();

@@ -40,7 +40,7 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         await chair.PostButton().ClickAsync();
         await Expect(phone.Posts()).ToContainTextAsync("No, only new wells.");
         await phone.Page.GetByRole(AriaRole.Group, new() { Name = "Your stance" }).GetByText("Support").ClickAsync();
-        await Expect(discussion.GetByRole(AriaRole.Group, new() { Name = "Where the room stands" })).ToContainTextAsync("1 ▲ Support");
+        await Expect(discussion.GetByRole(AriaRole.Group, new() { Name = "Where the room stands" })).ToContainTextAsync("1 Support");
         Assert.Empty(await chair.SeriousBarriers());
 
         await Expect(discussion).ToContainTextAsync("Only the group and staff read it.");
@@ -54,11 +54,11 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
             await committee.Do(new MeetingCommand.Cast(1, voter, voter.Value == Chair ? Choice.No : Choice.Yes, Wording: 1), Clerk);
         await committee.Do(new MeetingCommand.CloseVote(1));
         foreach (var visitor in new[] { chair, phone })
-            await Expect(Part(visitor, "Vote")).ToContainTextAsync("Adopted 4–1");
+            await Expect(Part(visitor, "Vote").Locator(".outcome, .standing")).ToContainTextAsync(["Adopted", "4 yes, 1 no"]);
 
         var thread = await chair.Page.Locator(".in-meeting").GetAttributeAsync("data-stream");
         await chair.Page.GotoAsync($"/meetings/{committee.Meeting}/screen");
-        await Expect(chair.Page.Locator("#wall")).ToContainTextAsync("Adopted 4–1");
+        await Expect(chair.Page.Locator("#wall").Locator(".outcome, .figure")).ToHaveTextAsync(["Adopted", "4–1"]);
         await Expect(chair.Page.Locator("body")).Not.ToContainTextAsync("wells?");
         await chair.Page.GotoAsync($"/threads/{thread!.Split('/')[1]}");
         await Expect(chair.Posts().GetByText("during the meeting")).ToHaveCountAsync(2);

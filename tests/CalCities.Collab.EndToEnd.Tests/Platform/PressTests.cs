@@ -260,7 +260,7 @@ public sealed class PressTests(SmallDemo hub, Chromium chromium) : IClassFixture
         await Shows(phone, "Your seat was vacated during this meeting.");
         await Press(chair, "Record 2 members as not voting");
         await Press(chair, "Close the vote");
-        await Shows(phone, "Adopted 2–0");
+        await Assertions.Expect(Part(phone, "Vote").Locator(".outcome, .figure")).ToHaveTextAsync(["Adopted", "2–0"]);
         await Choose(chair, "Other actions", "Results");
         foreach (var silent in SmallCommittee.Members[2..])
             await Assertions.Expect(chair.Page.Locator(".result").First).ToContainTextAsync(Name(silent));

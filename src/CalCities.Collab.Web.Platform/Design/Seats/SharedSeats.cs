@@ -23,12 +23,12 @@ internal sealed class SharedSeats
 
         var seats = SeatsFromLeft(groups).Zip(Layout.Places, (seat, place) => seat with { X = place.X, Y = place.Y });
         var seatsInWedge = total / MaxWedges + 1;
-        Wedges = [.. seats.Chunk(seatsInWedge).Select(wedge => SharedHtml.Of(Draw(wedge)).Markup)];
+        Wedges = [.. seats.Chunk(seatsInWedge).Select(wedge => SharedHtml.Of(Draw(wedge)))];
     }
 
     public SeatLayout Layout { get; }
 
-    public ImmutableArray<MarkupString> Wedges { get; }
+    public ImmutableArray<SharedHtml> Wedges { get; }
 
     public static SharedSeats Of(SeatCount count) =>
         Charts.Get(Host, new Block<SeatGroup>(count.Total, count.Groups), static groups => new SharedSeats(groups.Rows));

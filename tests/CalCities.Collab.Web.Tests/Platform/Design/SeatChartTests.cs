@@ -47,7 +47,7 @@ public sealed class SeatChartTests : BunitContext
         var before = SharedSeats.Of(new Score(200, 100) { Awaited = 176 }.ToSeats());
         var after = SharedSeats.Of(new Score(201, 100) { Awaited = 175 }.ToSeats());
 
-        var changed = before.Wedges.Zip(after.Wedges).Count(pair => pair.First.Value != pair.Second.Value);
+        var changed = before.Wedges.Zip(after.Wedges).Count(pair => pair.First.Markup.Value != pair.Second.Markup.Value);
 
         Assert.InRange(changed, 1, 2);
     }
