@@ -119,7 +119,7 @@ public sealed partial class ManualWalkTests(SmallDemo hub, Chromium chromium) : 
         await official.Choose("Position", "Support");
         await official.Fill("Date of the council’s action", "2025-03-04");
         await official.Press("Record our position");
-        await official.Finds("Your letters use this position");
+        await official.Finds("Your letters and call scripts use this position");
 
         await using var staff = await Reader("staff", official.Page.Url);
         await staff.Page.RunAndWaitForDownloadAsync(() => staff.Press("Download what was sent"));
