@@ -22,7 +22,8 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
     private const string Taps = """
         const nameOf = control => {
           const part = control.closest('.question-card, li.post, .own-stance, .motion[id], .card, .thread-bar, .dock');
-          const action = control.dataset.press?.replace(/^(un|set-|clear-)/, '').replace(/^(agree \S+).*/, '$1');
+          // An edit that she can see changes the revision that Agree names, but it is still the same button.
+          const action = control.dataset.press?.replace(/,"revision":\d+/, '');
           return `${part?.id || part?.className}: ${action ?? control.dataset.local ?? control.textContent.trim().replace(/\d/g, '')}`;
         };
         const targets = ':is(.debate, .in-meeting) :is(button, summary):not(.arrivals)';

@@ -92,21 +92,28 @@ public sealed class PassedOverTests : PagesOnAHub
         var bills = Enumerable.Range(1, 3).Select(more => new BillId($"{SomeBills.Number.Id.Value[..^1]}{more}")).ToList();
         var listed = bills.Select(bill => new BillListing(bill, null, HearingStatus.Set, null));
         await Do(hearing, new HearingCommand.Observe("", [], [.. listed]));
-        await Report(MomentKind.ItemUp);
-        await Hub.Grains.GetGrain<IHearingNotesGrain>(guest.Value).Save(new(hearing, bills[1], 1, "Ours"));
+        foreach (var earlier in new[] { bills[0], bills[2] })
+        {
+            await Report(earlier, MomentKind.ItemUp);
+            await Report(earlier, MomentKind.Held);
+        }
+        await Report(bills[1], MomentKind.ItemUp);
+        await Hub.Grains.GetGrain<IHearingNotesGrain>(guest.Value).Save(new(hearing, bills[1], 5, "Ours"));
         await SignIn(guest);
         var page = Render<HearingReportPage>(p => p.Add(x => x.Id, hearing.Value));
         await Shows(page, "ol.agenda .now .note", "Your note: Ours");   // what a page loads last
-        var before = page.FindComponents<ReportedBill>().Select(row => row.RenderCount).ToList();
+        var before = Templates();
 
-        await Report(MomentKind.Held);
+        await Report(bills[1], MomentKind.Held);
 
         await Shows(page, "ol.agenda .now");
-        var isDrawnAgain = page.FindComponents<ReportedBill>().Zip(before, (row, countBefore) => row.RenderCount > countBefore);
-        Assert.Equal([false, true, false], isDrawnAgain);
+        Assert.Equal([true, false, true], Templates().Zip(before, ReferenceEquals));
 
-        async Task Report(MomentKind kind) => Assert.IsType<Outcome.Recorded>(await Hub.Dispatcher.Execute(
-            Caller.InProcess(staff), hearing, new($"{kind}"),
-            (HearingCommand)new HearingCommand.Report(bills[1], new(kind, null, null, ""))));
+        // A row makes a new template each time it renders. Its RenderCount would also count its children, which load on their own.
+        List<object?> Templates() => [.. page.FindComponents<ReportedBill>().Select(row => row.FindComponent<Moments>().Instance.Beside)];
+
+        async Task Report(BillId bill, MomentKind kind) => Assert.IsType<Outcome.Recorded>(await Hub.Dispatcher.Execute(
+            Caller.InProcess(staff), hearing, new($"{kind}-{bill}"),
+            (HearingCommand)new HearingCommand.Report(bill, new(kind, null, null, ""))));
     }
 }
