@@ -62,7 +62,7 @@ export function showUnreachable(box, willBeResent) {
     box.view.say(`Not ${box.postedOrSaved} yet: the hub can’t be reached. ${advice}.`);
 }
 
-/** Another tab or device may have posted the box's draft. Text that was added here is kept as a new draft. @param {WritingBox} box */
+/** Another tab or device may have posted the box's draft. Text and files added here are kept as a new draft. @param {WritingBox} box */
 export async function emptyBoxIfPostedElsewhere(box) {
     if (box.waiting.postInBox) return;
 
@@ -73,8 +73,18 @@ export async function emptyBoxIfPostedElsewhere(box) {
     // During the call, the writer may have started another draft or pressed Post.
     if (key !== box.draft.current.key || box.waiting.postInBox) return;
 
-    if (hasUnpostedTyping(box, lookup.postedText)) box.draft.change({ key: newKey() });
-    else box.empty(newKey());
+    if (hasUnpostedTyping(box, lookup.postedText)) {
+        box.draft.change({ key: newKey() });
+        return;
+    }
+
+    const filesAttachedHere = box.draft.current.files.filter(file => box.hashesAttachedHere.has(file.hash));
+    box.empty(newKey());
+    if (!filesAttachedHere.length) return;
+
+    box.draft.change({ files: filesAttachedHere });
+    box.draw();
+    box.view.say(`Your text was ${box.postedOrSaved} from another tab or device. What you attached here is still in this box.`);
 }
 
 /** True if she has typed something in this tab that the post doesn't contain. @param {WritingBox} box @param {string} postedText */

@@ -41,6 +41,9 @@ export class WritingBox {
     stopSending = () => { };
     typingSignaledAt = -Infinity;
 
+    /** The files that were attached in this tab, which another tab with the same draft may not have. @type {Set<string>} */
+    hashesAttachedHere = new Set();
+
     /** The id of the animation frame in which the fields will be read, or 0 if none is requested. */
     pendingFrame = 0;
 
@@ -161,6 +164,7 @@ export class WritingBox {
     /** A file that is attached twice is listed once. @param {import('./post-draft.js').AttachedFile} file */
     attach(file) {
         this.syncDraftWithFields();
+        this.hashesAttachedHere.add(file.hash);
         const others = withoutFiles(this.draft.current.files, [file]);
         this.draft.change({ files: [...others, file] });
     }

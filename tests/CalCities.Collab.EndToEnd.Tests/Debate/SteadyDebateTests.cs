@@ -347,6 +347,32 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_file_attached_on_one_device_stays_there_when_another_posts_the_draft()
+    {
+        await using var debate = await FastDebate.Start(hub.Address, posts: 1);
+        await using var phone = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
+        await phone.WritingBox().FillAsync("Our costs are attached.");
+        await Polling.Until("the hub has the draft", async () =>
+        {
+            var page = await phone.Page.APIRequest.GetAsync(phone.Page.Url);
+            return (await page.TextAsync()).Contains("Our costs are attached.", StringComparison.Ordinal);
+        });
+        await using var laptop = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
+        await laptop.WritingBox().ClickAsync();
+        await laptop.Page.Locator(".composer [type=file]").SetInputFilesAsync(
+            new FilePayload { Name = "Costs.pdf", MimeType = "application/pdf", Buffer = "%PDF-1.7"u8.ToArray() });
+        await Expect(laptop.Page.GetByLabel("Files to post")).ToContainTextAsync("Costs.pdf");
+
+        await phone.PostButton().ClickAsync();
+
+        await Expect(laptop.WritingBox()).ToHaveValueAsync("");
+        await Expect(laptop.Page.GetByLabel("Files to post").GetByText("Costs.pdf").First).ToBeVisibleAsync();
+        await Expect(laptop.Page.Locator(".composer")).ToContainTextAsync("What you attached here is still in this box.");
+        await phone.Leave();
+        await laptop.Leave();
+    }
+
+    [Fact]
     public async Task A_text_that_another_device_has_written_over_is_offered_after_a_reload()
     {
         await using var debate = await FastDebate.Start(hub.Address, posts: 1);
