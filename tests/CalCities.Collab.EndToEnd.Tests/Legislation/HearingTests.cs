@@ -109,7 +109,7 @@ public sealed class HearingTests(SmallDemo hub, Chromium chromium)
         await staff.Page.EvaluateAsync("href => Object.assign(document.body.appendChild(document.createElement('a')), { href }).click()",
             $"{LiveHearing}#bill-{Bill}");
 
-        await Assertions.Expect(staff.Page.Locator($"main a.btn[href='{LiveHearing}/report']")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.Locator($"main .facts a[href='{LiveHearing}/report']")).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.Locator("main[data-live]")).ToHaveCountAsync(0);
         await staff.Leave();
     }

@@ -54,6 +54,16 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
             IsOwn = letter.IsOwn,
         };
 
+    /// <summary>The calls that a city's officials made from hearings' pages.</summary>
+    public static IEnumerable<CityAction> OfCalls(CityLetters letters) =>
+        from call in letters.Calls
+        select new CityAction(letters.Id.City, letters.Id.Bill, CityActionKind.Call, call.On, call.Words)
+        {
+            Body = call.Hearing.Committee,
+            IsOwn = call.IsOwn,
+            Legislators = [call.Legislator],
+        };
+
     /// <summary>What one member has told an alert that they did.</summary>
     public static IEnumerable<ReportedAction> Of(Alert alert, MemberId member)
     {

@@ -1,5 +1,7 @@
 using CalCities.Collab.BillNumbers;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
@@ -14,6 +16,12 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
     private static readonly ImmutableSortedDictionary<string, string> NoAnswers = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
     public static CityLetters Nothing { get; } = new(default, "", null, []);
+
+    /// <summary>The calls that its officials made from hearings' pages, oldest first.</summary>
+    public ImmutableArray<HearingCall> Calls { get; init; } = [];
+
+    public HearingCall? FindCall(MemberId member, HearingId hearing, LegislatorId legislator) =>
+        Calls.FirstOrDefault(call => (call.Member, call.Hearing, call.Legislator) == (member, hearing, legislator));
 
     public Letter? Find(int letter) => Letters.FirstOrDefault(known => known.Id == letter);
 
@@ -68,6 +76,15 @@ public sealed record CityLetters(CityLettersId Id, string Number, OwnPosition? O
         {
             LetterEvent.StoodApart e => StoodApart(view with { Number = e.Number, Own = new(e.Words, e.Authority, e.Print, recorded.Time) }),
             LetterEvent.Rejoined => view with { Own = null },
+            LetterEvent.CallRecorded e => view with
+            {
+                Calls = view.Calls.Add(
+                    new(recorded.Actor.Member!.Value, e.Hearing, e.Legislator, e.Words, e.IsOwn, California.Day(recorded.Time))),
+            },
+            LetterEvent.CallTakenBack e => view with
+            {
+                Calls = view.Calls.Remove(view.FindCall(recorded.Actor.Member!.Value, e.Hearing, e.Legislator)!),
+            },
             LetterEvent.Begun e => view with { Number = e.Number, Letters = view.Letters.Add(Begun(e)) },
             LetterEvent.Filled e => Change(e.Letter, letter => letter with { Answers = letter.Answers.SetItem(e.Field, e.Text) }),
             LetterEvent.Authorised e => Change(e.Letter, letter => letter with { Authority = e.Authority }),
@@ -167,7 +184,8 @@ public sealed class LetterVisibility : IVisibility<CityLetters, LetterEvent>
 {
     public static CityLetters? For(Viewer viewer, CityLetters view) =>
         IsOfCity(viewer, view) ? view
-        : view.Letters.RemoveAll(letter => letter.Stage is not LetterStage.Sent) is { Length: > 0 } sent ? view with { Own = null, Letters = sent }
+        : view.Letters.RemoveAll(letter => letter.Stage is not LetterStage.Sent) is { Length: > 0 } sent
+            ? view with { Own = null, Letters = sent, Calls = [] }
         : null;
 
     public static Recorded<LetterEvent>? For(Viewer viewer, CityLetters view, Recorded<LetterEvent> recorded) =>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
@@ -9,7 +10,7 @@ namespace CalCities.Collab.Letters;
 public closed record LetterCommand : ICommand
 {
     ImmutableArray<StreamId> ICommand.NeedsFor(StreamId to) =>
-        this is StandApart or Begin or Finish && new CityLettersId(to.Key).Bill is var bill
+        this is StandApart or Begin or Finish or RecordCall && new CityLettersId(to.Key).Bill is var bill
             ?
             [
                 bill.Stream, PositionId.Of(bill).Stream, SampleLetterId.Of(bill).Stream, LegislatureId.California.Stream,
@@ -59,4 +60,12 @@ public closed record LetterCommand : ICommand
     /// <summary>It was marked as sent by mistake.</summary>
     [Kind("letters.mark-unsent")]
     public sealed record MarkUnsent(int Letter) : LetterCommand;
+
+    /// <summary>"I called" one of the city's legislators about a hearing, without an action alert.</summary>
+    [Kind("letters.record-call")]
+    public sealed record RecordCall(HearingId Hearing, LegislatorId Legislator) : LetterCommand;
+
+    /// <summary>Takes back one's own call.</summary>
+    [Kind("letters.take-back-call")]
+    public sealed record TakeBackCall(HearingId Hearing, LegislatorId Legislator) : LetterCommand;
 }

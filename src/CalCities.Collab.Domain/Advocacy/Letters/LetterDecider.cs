@@ -31,12 +31,17 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
             return isOfLeague ? LetterRefusals.OnlyLeagueStaff : LetterRefusals.OnlyItsOfficials;
         if (isOfLeague && command is LetterCommand.StandApart or LetterCommand.Rejoin or LetterCommand.Authorise)
             return LetterRefusals.LeagueHasOnePosition;
+        if (isOfLeague && command is LetterCommand.RecordCall or LetterCommand.TakeBackCall)
+            return LetterRefusals.OnlyItsOfficials;
         var by = Byline.Of(person.Profile, GroupId.Board);
         var bill = context.GetFact<BillFact>(id.Bill.Stream);
         var league = context.GetFact<PositionFact>(PositionId.Of(id.Bill).Stream);
         return command switch
         {
             LetterCommand.StandApart or LetterCommand.Begin or LetterCommand.Finish when bill is null => LetterRefusals.NoSuchMeasure,
+            LetterCommand.RecordCall when bill is null => LetterRefusals.NoSuchMeasure,
+            LetterCommand.RecordCall c => HearingCalls.Record(state, c, person, bill!, context),
+            LetterCommand.TakeBackCall c => HearingCalls.TakeBack(state, c, person),
             LetterCommand.StandApart c => StandApart(state, c, context, bill!, league, by),
             LetterCommand.Rejoin => state.Own is null ? Decision<LetterEvent>.Accept() : new LetterEvent.Rejoined(by),
             LetterCommand.Begin c => Begin(state, c, bill!, league, context, by),

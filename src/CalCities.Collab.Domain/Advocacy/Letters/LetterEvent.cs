@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Letters;
@@ -40,6 +42,15 @@ public closed record LetterEvent
 
     [Kind("letters.unsent.v1")]
     public sealed record Unsent(int Letter, Byline By) : LetterEvent, ISigned;
+
+    /// <param name="Words">The position that the call spoke for.</param>
+    /// <param name="IsOwn">That was the city's own position, not the league's.</param>
+    [Kind("letters.call-recorded.v1")]
+    public sealed record CallRecorded(HearingId Hearing, LegislatorId Legislator, MotionWords Words, bool IsOwn, Byline By)
+        : LetterEvent, ISigned;
+
+    [Kind("letters.call-taken-back.v1")]
+    public sealed record CallTakenBack(HearingId Hearing, LegislatorId Legislator) : LetterEvent;
 }
 
 /// <summary>To whom a letter goes.</summary>

@@ -49,6 +49,14 @@ public static class LetterRefusals
     public static readonly Refusal AddressTooLong = new("AddressTooLong",
         $"Shorten this to {LetterHeading.MaxLines} lines and {LetterHeading.MaxLength} characters.");
 
+    public static readonly Refusal NoSuchHearing = new("NoSuchHearing", "The hub doesn’t know that hearing. Open it from Hearings.");
+
+    public static readonly Refusal NotYourLegislator =
+        new("NotYourLegislator", "Only calls to your city’s own legislators are counted. The hearing’s page lists them.");
+
+    public static readonly Refusal TooManyCalls =
+        new("TooManyCalls", $"Your city has recorded {HearingCalls.MaxCalls} calls on this bill already. Tell league staff of any more.");
+
     /// <summary>What is still empty, by its labels.</summary>
     public static Refusal Unfilled(IEnumerable<string> missing) => new("Unfilled", $"Fill in every field to finish the letter. Still empty: {string.Join("; ", missing)}.");
 }

@@ -10,7 +10,8 @@ public sealed class LetterRights : IRights
     public static readonly Right SeeSample = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see sample-letter");
 
     public static readonly Right Write = new("one's own city's", ActorKinds.CityOfficial, LetterRefusals.OnlyItsOfficials,
-        "letters.stand-apart", "letters.rejoin", "letters.begin", "letters.fill", "letters.authorise", "letters.finish", "letters.reopen", "letters.mark-sent", "letters.mark-unsent");
+        "letters.stand-apart", "letters.rejoin", "letters.begin", "letters.fill", "letters.authorise", "letters.finish", "letters.reopen",
+        "letters.mark-sent", "letters.mark-unsent", "letters.record-call", "letters.take-back-call");
 
     public static readonly Right SeeDraft = new("not sent", ActorKinds.CityOfficial | ActorKinds.ApiToken, LetterRefusals.OnlyItsOfficials, "see letters");
 

@@ -29,6 +29,12 @@ internal sealed class CityActionIndex(IEventStore store, Kinds kinds) : IIndex
                 Replace(batch, letters.Id.Bill.Value, $"letters/{letters.Id.City}", CityAction.Of(letters));
                 batch.Touch($"city/{letters.Id.City}");
             }
+            else if (recorded.Event is LetterEvent call and (LetterEvent.CallRecorded or LetterEvent.CallTakenBack))
+            {
+                var letters = await views.After<CityLetters, LetterEvent>(recorded.With(call), cancel);
+                Replace(batch, letters.Id.Bill.Value, $"calls/{letters.Id.City}", CityAction.OfCalls(letters));
+                batch.Touch($"city/{letters.Id.City}");
+            }
             else if (recorded is { Event: AlertEvent answer, Actor.Member: { } member } && answer.IsAnswer())
             {
                 var id = answer.AlertNumber();

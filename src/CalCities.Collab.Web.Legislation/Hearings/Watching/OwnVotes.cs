@@ -10,7 +10,11 @@ namespace CalCities.Collab.Hearings.Watching;
 /// <summary>What an official can do about one legislator and one bill: call, thank or write.</summary>
 /// <param name="Key">Made from ids and the kind of step, so that a button whose meaning changes is replaced.</param>
 /// <param name="About">For screen readers, after the label.</param>
-public sealed record OwnStep(string Key, string Label, string About, string Address);
+public sealed record OwnStep(string Key, string Label, string About, string Address)
+{
+    /// <summary>It thanks a legislator who voted the city's way.</summary>
+    public bool IsThanks { get; init; }
+}
 
 /// <param name="Announcements">For screen readers, in place of the words: a line for each vote, so that only a new one is spoken.</param>
 public sealed record OwnVoteLine(string Words, OwnStep? Step, string? Announcements = null)
@@ -112,8 +116,8 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
     {
         foreach (var person in ToCall(city, bill))
         {
-            var step = StepOf(person, bill, "on-call", "Call the office", $"/hearings/{hearing}/call/{bill.Bill}");
-            yield return (person, new($"{bill.Number} is on call, and your {person.TitledName} hasn’t voted yet.", step));
+            var words = $"{bill.Number} is on call, and your {person.TitledName} hasn’t voted yet.";
+            yield return (person, new(words, CallTo(person, bill)));
         }
 
         foreach (var person in ToCallAhead(city, bill))
@@ -128,12 +132,12 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
             var label = verdict == Verdict.With ? "Thank" : "Write";
             var step = StepOf(person, bill, $"{verdict}", label, $"/hearings/{hearing}/note/{bill.Bill}#to-{person.Id}");
             var words = InWords(person, ballot, verdict, bill.Number, SideOf(city, bill)!.Whose);
-            yield return (person, new(words, step, Announcements(person)));
+            yield return (person, new(words, step with { IsThanks = verdict == Verdict.With }, Announcements(person)));
         }
     }
 
     /// <summary>Before the roll, and while it is called by name: those who have yet to vote, if the city asks for a vote.</summary>
-    private IEnumerable<Legislator> ToCallAhead(CityId city, BillHeard bill)
+    public IEnumerable<Legislator> ToCallAhead(CityId city, BillHeard bill)
     {
         var isToCome = (isLive || hearing.Day >= Today) && bill.Status == HearingStatus.Set && !bill.IsFinished();
         if (!isToCome || IsOnCall(bill) || SideOf(city, bill)?.AsksForAye is null)
@@ -145,15 +149,8 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
                select person;
     }
 
-    /// <summary>Without a number, it leads to what the hub has on the legislator.</summary>
-    private static OwnStep CallTo(Legislator person, BillHeard bill)
-    {
-        string[] phones = [person.Contact.CapitolPhone, person.Contact.DistrictPhone];
-        var phone = phones.FirstOrDefault(one => Contact.Digits(one) is not null);
-        return phone is null
-            ? StepOf(person, bill, "call", "Find their office", LegislatorWords.AddressOf(person))
-            : StepOf(person, bill, "call", $"Call {LegislatorWords.Phone(phone)}", LegislatorWords.Dial(phone)!);
-    }
+    private OwnStep CallTo(Legislator person, BillHeard bill) =>
+        StepOf(person, bill, "call", "Call the office", $"/hearings/{hearing}/call/{bill.Bill}");
 
     private static OwnStep StepOf(Legislator person, BillHeard bill, string kind, string label, string address) =>
         new($"{kind}-{bill.Bill}-{person.Id}", label, $"{person.TitledName}, about {bill.Number}", address);

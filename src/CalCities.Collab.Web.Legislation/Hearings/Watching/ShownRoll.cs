@@ -45,18 +45,20 @@ public static class ShownRoll
     public static Score? ScoreWithoutOpenRoll(BillInFile bill, WatchedHearing watched, HearingMembers? members)
     {
         if (watched.UpNow != bill || members is null)
-            return FinalScoreOf(bill);
+            return FinalScoreOf(bill, watched.IsLive ? members : null);
         return new Score(0, 0) { Awaited = members.All.Length, Needed = members.AyesToPass, IsOfLegislators = true };
     }
 
-    /// <summary>Null until the bill has a result with a count. The result's words say how many ayes it needed.</summary>
-    private static Score? FinalScoreOf(BillInFile bill)
+    /// <summary>Null until the bill has a result with a count.</summary>
+    /// <param name="members">The committee as it voted. Null for an earlier hearing, since its size may have changed.</param>
+    private static Score? FinalScoreOf(BillInFile bill, HearingMembers? members)
     {
         if (HearingWords.ResultOf(bill.Heard) is not { Ayes: { } ayes, Noes: { } noes } result)
             return null;
 
         return new Score(ayes, noes)
         {
+            Needed = result.Kind is OutcomeKind.Passed or OutcomeKind.Failed ? members?.AyesToPass : null,
             NotVoting = result.Votes.Count(vote => vote.Ballot == Ballot.NotVoting),
             IsOfLegislators = true,
             WantsNo = bill.Position?.AsksForAye() == false,
@@ -78,9 +80,6 @@ public static class ShownRoll
             _ => FormattableString.Invariant($"{missing} more ayes pass it."),
         };
     }
-
-    public static string Explain(OpenRoll roll) =>
-        roll.IsOnCall ? "On call: the roll stays open, so absent members can still vote." : "The roll is open.";
 
     private static int NotVoted(OpenRoll roll, HearingMembers members) => Math.Max(0, members.All.Length - roll.Ayes - roll.Noes);
 }

@@ -12,7 +12,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>A committee's vote, from the room and the extract to followers' pages and mailboxes.</summary>
-public sealed class HearingResultTests : HearingMailSteps
+public sealed partial class HearingResultTests : HearingMailSteps
 {
     private static readonly HearingId Hearing = HearingId.Of(SomeCommittee.Code, Monday);
     private static readonly string Page = $"/hearings/{Hearing}";
@@ -123,8 +123,8 @@ public sealed class HearingResultTests : HearingMailSteps
         Assert.Empty((await davis.Read($"{Page}/call/{bill}")).Says(".dial"));
 
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 4, 3), SomeCommittee.Roll(Monday, 2, "Reconsideration.", 9, 0));
-        Assert.Equal(["Failed 4–3; it needed 7. It may be voted on again (official)", "District 4 Aye"],
-            (await davis.Read(Page)).Says("#now p > b, .of-4"));
+        Assert.Equal(["Failed; it needed 7. It may be voted on again", "official.", "4–3", "District 4 Aye"],
+            (await davis.Read(Page)).Says("#now :is(.headline, .certainty, .figure), .of-4"));
     }
 
     [Theory]
@@ -140,9 +140,10 @@ public sealed class HearingResultTests : HearingMailSteps
         using HttpClient davis = await Host.Browser(await Mayor("Davis", MailChoices.Usual)), desk = await Host.Browser(Staff);
 
         var page = await davis.Read(Page);
-        Assert.Equal([$"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call (916) 555-0104{About}", "On the agenda: AB 9001"],
+        Assert.Equal([$"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call the office{About}", "On the agenda: AB 9001"],
             page.Says("#now h2 > :first-child, #own-votes p > *"));
-        Assert.Equal("tel:+19165550104", page.QuerySelector("#own-votes a")!.GetAttribute("href"));
+        var callPage = await davis.Read(page.QuerySelector("#own-votes a")!.GetAttribute("href")!);
+        Assert.Equal("tel:+19165550104", callPage.QuerySelector(".dial a")!.GetAttribute("href"));
         Assert.Empty((await desk.Read(Page)).Says("#own-votes p"));
 
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));

@@ -7,7 +7,10 @@ namespace CalCities.Collab.Hearings;
 public static class OutcomeText
 {
     /// <summary>"Failed 4–3; it needed 7. It may be voted on again", without a final period.</summary>
-    public static string InWords(this HearingOutcome outcome) => ResultOf(outcome) + Prospect(outcome);
+    public static string InWords(this HearingOutcome outcome) => ResultOf(outcome, saysCount: true) + Prospect(outcome);
+
+    /// <summary>The same without the count, for a page that shows that in a chart.</summary>
+    public static string InWordsBesideCount(this HearingOutcome outcome) => ResultOf(outcome, saysCount: false) + Prospect(outcome);
 
     /// <summary>The same, with how sure it is.</summary>
     public static string WithCertainty(this HearingOutcome outcome) => $"{outcome.InWords()} ({outcome.Certainty.InWords()})";
@@ -46,9 +49,9 @@ public static class OutcomeText
         return outcome.Ayes > outcome.Noes ? "; it needed more ayes" : "";
     }
 
-    private static string ResultOf(HearingOutcome outcome)
+    private static string ResultOf(HearingOutcome outcome, bool saysCount)
     {
-        var tally = outcome.Ayes is { } ayes ? Invariant($" {ayes}–{outcome.Noes}") : "";
+        var tally = saysCount && outcome.Ayes is { } ayes ? Invariant($" {ayes}–{outcome.Noes}") : "";
         var details = outcome.Details.Length > 0 ? $": {outcome.Details.TrimEnd('.')}" : "";
         var amended = outcome is { IsAmended: true, Details: "" } ? " as amended" : "";
         return outcome.Kind switch
