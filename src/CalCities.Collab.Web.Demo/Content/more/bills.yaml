@@ -185,6 +185,12 @@ bills:
   - 2025-04-23 do-pass CS61 15-0
   - 2025-05-05 suspense
   - 2026-02-02 died
+- bill: AB 810
+  subject: "Local government: internet websites and email addresses."
+  authors: [{ first: Jacqui, last: Irwin, district: 42, party: DEM }]
+  history:
+  - 2025-02-19 introduced
+  - 2026-02-02 died
 - bill: AB 736
   subject: The Affordable Housing Bond Act of 2026.
   authors:

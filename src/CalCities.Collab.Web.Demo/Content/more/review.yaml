@@ -25,6 +25,7 @@ scripts:
       - { shown: Open, to: { bill: AB 996, verdict: Tracked, rewrite: "" } }
       - { shown: Open, to: { bill: SB 454, verdict: Tracked, rewrite: "" } }
       - { shown: Open, to: { bill: SB 496, verdict: Tracked, rewrite: "" } }
+      - { shown: Open, to: { bill: AB 810, verdict: Tracked, rewrite: "" } }
   - at: -30 09:00
     by: staff
     do: reviews.mark

@@ -113,3 +113,16 @@ scripts:
           The league supported SB 720, which gives cities another option at their most dangerous intersections. Each council decides whether to use it.
 
           *The league’s role was made up for the demonstration. The outcome is from the Legislature’s records.*
+
+# A win of this year: an opposed bill that died at the deadline for two-year bills.
+- stream: position/202520260AB810
+  acts:
+  - at: -104 09:40
+    by: staff
+    do: positions.summarize
+    with:
+      text: Would have put new rules on local agencies' web and email addresses, with no money to carry them out.
+  - at: -104 14:10
+    by: staff
+    do: positions.enter-decision
+    with: { group: board, words: { position: Oppose }, day: 2025-05-01, print: 20250AB81099INT, source: Demonstration }
