@@ -11,7 +11,7 @@ namespace CalCities.Collab.Demo;
 internal sealed record DemoContent(
     ImmutableArray<DemoCommittee> Committees, ImmutableArray<DemoBill> Bills, ImmutableArray<DemoScript> Scripts,
     ImmutableArray<DemoThread> Threads, ImmutableArray<DemoMeeting> Meetings, ImmutableArray<DemoLetters> Letters,
-    ImmutableArray<DemoHearing> Hearings, ImmutableArray<string> Replies, DemoMeeting? LiveMeeting)
+    ImmutableArray<DemoHearing> Hearings, ImmutableArray<string> Replies, ImmutableArray<string> Remarks, DemoMeeting? LiveMeeting)
 {
     /// <summary>How the command ids of the history begin.</summary>
     public const string Past = "past";
@@ -53,7 +53,7 @@ internal sealed record DemoContent(
         ],
         [.. Scripts, .. more.Scripts], [.. Threads, .. more.Threads],
         [.. Meetings, .. more.Meetings], [.. Letters, .. more.Letters], [.. Hearings, .. more.Hearings], [.. Replies, .. more.Replies],
-        more.LiveMeeting ?? LiveMeeting);
+        [.. Remarks, .. more.Remarks], more.LiveMeeting ?? LiveMeeting);
 }
 
 /// <summary>The content files, parsed once.</summary>

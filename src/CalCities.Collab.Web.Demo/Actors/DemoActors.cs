@@ -153,7 +153,12 @@ internal sealed class DemoActors(
             return;
         var (view, version, _) = await stage.Read(thread, cancel);
         var script = content.Threads.FirstOrDefault(one => one.Id == thread);
-        if (view is null || ThreadCues.Next(view, script, content.Replies, moment) is not { } cue)
+        if (view is null)
+            return;
+        var cue = ThreadCues.Next(view, script, content.Replies, moment);
+        if (cue is null && IsInTheRoom(script, content) && moment.IsOpen($"/meetings/{audience.Meeting}"))
+            cue = ThreadCues.Remark(view, content.Remarks, moment);
+        if (cue is null)
             return;
         if (IsInTheRoom(script, content) && cue.Acts is [(var by, ThreadCommand.Post post)])
             cue = cue with { Acts = [(by, post with { During = audience.Meeting })] };

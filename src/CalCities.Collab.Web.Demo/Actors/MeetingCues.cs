@@ -47,6 +47,8 @@ internal static class MeetingCues
             return OfMembers(session, item, moment);
         if (moment.Expected == Tour.Story && item?.Bill == Story.Bill && !moment.IsOpen(page))
             return null;
+        if (!moment.IsHurried && moment.IsOpen(page) && SpeakerCues.Next(session, chair, moment) is { } debate)
+            return debate;
         return DemoCue.Of(chair, new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall), rest: 1) with
         {
             News = $"{plan.GroupName} is voting: {item?.Title}",
@@ -137,7 +139,9 @@ internal static class MeetingCues
         [
             .. call,
             (chair, new MeetingCommand.OpenStage(Stage.PublicComment)),
-            (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, ItemOf(script, called)!.Words!) { SecondedBy = second }),
+            (chair, new MeetingCommand.OpenStage(Stage.Motion)),
+            (mover, new MeetingCommand.MakeMotion(mover, MotionKind.Main, ItemOf(script, called)!.Words!)),
+            (second, new MeetingCommand.SecondMotion(session.Business.LastMotion + 1, second)),
         ], Rest: 3)
         {
             News = $"{plan.GroupName} is about to vote: {called.Text.Title}",

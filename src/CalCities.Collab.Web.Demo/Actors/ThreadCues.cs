@@ -9,7 +9,7 @@ internal static class ThreadCues
 {
     public const int MaxReplies = 50;
 
-    private const string ReplyPrefix = "reply-";
+    private const string ReplyPrefix = "reply-", RemarkPrefix = "remark-";
 
     private static readonly TimeSpan New = TimeSpan.FromMinutes(10), BetweenPosts = TimeSpan.FromSeconds(25);
 
@@ -49,6 +49,21 @@ internal static class ThreadCues
             let id = Numbered("later-", later.Index + 1)
             where view.Find(id) is null && moment.IsFree(later.Item.By)
             select DemoCue.Of(later.Item.By, script.Command(later.Item, id), rest: 3)).FirstOrDefault();
+    }
+
+    /// <summary>After a discussion's own later posts, members in the live meeting go on with remarks that fit any bill.</summary>
+    public static DemoCue? Remark(ThreadView view, ImmutableArray<string> remarks, DemoMoment moment)
+    {
+        if (view is not { Head: { } head, Closing: null, Posts: [.., var last] } || remarks.IsEmpty)
+            return null;
+        var given = view.Posts.Count(post => post.Id.Value.StartsWith(RemarkPrefix, StringComparison.Ordinal));
+        var colleagues = Cast.Of(head.Group).Where(moment.IsFree).ToImmutableArray();
+        if (given >= MaxReplies || colleagues.IsEmpty || moment.Now - last.At < BetweenPosts)
+            return null;
+
+        var writer = colleagues[view.Posts.Count * 11 % colleagues.Length];
+        var text = remarks[(given + head.Title.Length) % remarks.Length];
+        return DemoCue.Of(writer, new ThreadCommand.Post(Numbered(RemarkPrefix, given + 1), null, null, Stance.None, text, []), rest: 3);
     }
 
     private static PostId Numbered(string prefix, int number) => new(string.Create(CultureInfo.InvariantCulture, $"{prefix}{number}"));

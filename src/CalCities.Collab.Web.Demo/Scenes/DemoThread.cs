@@ -8,10 +8,13 @@ using CalCities.Collab.Threads.Attachments;
 
 namespace CalCities.Collab.Demo.Scenes;
 
-/// <summary>A conversation: its posts, then the agreements with them, then its other acts. Actors write the later posts.</summary>
+/// <summary>Members who take one stance without a post.</summary>
+internal sealed record DemoSide(Stance Stance, ImmutableArray<MemberId> Members);
+
+/// <summary>A conversation: its posts, then agreements and stances, then its other acts. Actors write the later posts.</summary>
 internal sealed record DemoThread(
     ThreadId Id, GroupId Group, BillId? Bill, string Title, Readers Readers, ImmutableArray<DemoPost> Posts,
-    ImmutableArray<ScriptedAct> Acts, ImmutableArray<DemoPost> Later) : IDemoScene
+    ImmutableArray<ScriptedAct> Acts, ImmutableArray<DemoPost> Later, ImmutableArray<DemoSide> Sides) : IDemoScene
 {
     public static PostId PostOf(int number) => new(string.Create(CultureInfo.InvariantCulture, $"p{number}"));
 
@@ -30,6 +33,12 @@ internal sealed record DemoThread(
         {
             foreach (var member in post.Agree)
                 yield return new(at, member, Id.Stream, new ThreadCommand.Agree(post.Id ?? PostOf(index + 1))) { IsOneOfMany = true };
+        }
+
+        foreach (var (stance, members) in Sides)
+        {
+            foreach (var member in members)
+                yield return new(at, member, Id.Stream, new ThreadCommand.SetStance(stance)) { IsOneOfMany = true };
         }
 
         foreach (var act in ScriptedAct.Play(Acts, Id.Stream, DemoCalendar.InWorkingHours(at, 20)))
