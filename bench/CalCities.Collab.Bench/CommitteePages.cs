@@ -49,7 +49,7 @@ internal static class CommitteePages
         Electorate.Open(host, members, async session =>
         {
             using var http = new HttpClient(new HttpClientHandler { CookieContainer = session.Cookies });
-            return await LivePage.Open(host.Address, session, http, $"/meetings/{Meeting}", "Where the room stands");
+            return await LivePage.Open(host.Address, session, http, $"/meetings/{Meeting}", "All posts");
         });
 
     /// <summary>Puts a committee in session on a bill that it has discussed, and signs its members in.</summary>

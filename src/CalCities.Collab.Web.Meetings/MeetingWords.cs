@@ -36,6 +36,9 @@ public static class MeetingWords
         return session.IsPutOff(item) ? ", continued" : ", done";
     }
 
+    public static string NameAndAffiliation(this ListedSpeaker speaker) =>
+        speaker.Affiliation.Length > 0 ? $"{speaker.Name}, {speaker.Affiliation}" : speaker.Name;
+
     public static string Of(Referral referral) =>
         $"Referred by {referral.By}: “{referral.Motion}”{(referral.Pending is { } pending ? $" Pending there: “{pending}”" : "")}";
 

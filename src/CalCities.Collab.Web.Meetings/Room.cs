@@ -40,6 +40,9 @@ public sealed record Room(
     /// <summary>Known only inside <see cref="WithDebates"/>.</summary>
     public AgendaDebates Debates { get; init; } = AgendaDebates.None;
 
+    /// <summary>The discussion of the item that is up. Known only inside <see cref="WithDiscussion"/>.</summary>
+    public Threads.ThreadView? Discussion { get; init; }
+
     /// <summary>For a part that has nothing to press and names people by the roll alone.</summary>
     public static Room ForLooking(MeetingView view, Viewer viewer, DateTimeOffset now) => new(
         view, viewer.Member, viewer.Profile, now, SeatNames.None, System.Collections.Frozen.FrozenSet<string>.Empty,
@@ -64,6 +67,9 @@ public sealed record Room(
 
     /// <summary>The seat that this person sits in now.</summary>
     public MeetingSeat? Mine => Session?.Roll.SeatOf(Me);
+
+    /// <summary>The chair has recognized this person, and her speech hasn't ended.</summary>
+    public bool HasFloor => IsSitting && Mine is { } seat && Session!.Speakers.Speech?.Speaker.Seat == seat.Holder;
 
     /// <summary>The open roll call waits for this person's own ballot.</summary>
     public bool OwesBallot => !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote }
@@ -136,6 +142,10 @@ public sealed record Room(
         const int Most = 15;
         return string.Join("; ", InOrder(seats).Take(Most).Select(NameOf)) + (seats.Count > Most ? $" and {seats.Count - Most} more" : "");
     }
+
+    /// <summary>The members who are present and not recused from an item.</summary>
+    public System.Collections.Immutable.ImmutableArray<MemberId> TakingPartIn(int item) =>
+        [.. Session!.Taking.Where(seat => !Session.Roll.IsRecused(seat, item)).Select(seat => seat.Occupant!.Value)];
 
     public bool IsRecused => Mine is { } seat && Session!.IsOut(seat);
 

@@ -45,6 +45,21 @@ internal static class MeetingSteps
     public static ILocator CallItem(Visitor chair, int number) =>
         chair.Page.GetByRole(AriaRole.Button, new() { Name = $"Call item {number}." });
 
+    /// <summary>How many controls the chair's stage shows, not counting the names.</summary>
+    public static Task<int> ControlsBesideNames(Visitor chair) => chair.Page.EvaluateAsync<int>("""
+        () => [...document.querySelectorAll('main :is(a[href], button, input, select, textarea, summary)')]
+          .filter(control => control.checkVisibility({ visibilityProperty: true }) && !control.matches('.seats *')).length
+        """);
+
+    /// <summary>Opens one of a member's parts, such as Results, looks at it, and closes it.</summary>
+    public static async Task LookAt(Visitor member, string part, Func<ILocator, Task> look)
+    {
+        await Press(member, part);
+        await look(Dialog(member));
+        await Press(member, "Close");
+        await Assertions.Expect(Dialog(member)).ToHaveCountAsync(0);
+    }
+
     public static ILocator Dialog(Visitor visitor) => visitor.Page.Locator(".action-dialog");
 
     /// <summary>Opens a menu, such as Other actions or Move, and goes through its lists by the first words of each name.</summary>
@@ -120,7 +135,7 @@ internal static class MeetingSteps
         await Assertions.Expect(member.Page).ToHaveTitleAsync(new Regex("^[^●]+$"));
         await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }).ClickAsync();
         await Press(chair, "Close the vote");
-        await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
+        await Assertions.Expect(Part(member, "Vote").Locator(".outcome")).ToHaveTextAsync("Adopted");
         await Press(chair, "Finish the item");
         await Assertions.Expect(Button(chair, "Finish the item")).ToHaveCountAsync(0);
         await Choose(chair, "Other actions", "Adjourn");

@@ -42,6 +42,17 @@ internal static class OnPage
     public static Task OpenTab(Visitor visitor, string name) =>
         visitor.Page.Locator(".tabs > a").Filter(new() { HasText = name }).ClickAsync();
 
+    /// <summary>On a phone, goes from a discussion's posts to its overview, or back.</summary>
+    public static Task SwitchTo(Visitor visitor, string part) => visitor.Page.Locator($".parts > .to-{part}:visible").ClickAsync();
+
+    /// <summary>Opens a folded card.</summary>
+    public static async Task Unfold(Visitor visitor, string title)
+    {
+        var button = Part(visitor, title).Locator(".unfold").First;
+        if (await button.GetAttributeAsync("aria-expanded") == "false")
+            await button.ClickAsync();
+    }
+
     public static async Task FromStaffMenu(Visitor visitor, string action, string menu = "Staff")
     {
         await visitor.Loaded();

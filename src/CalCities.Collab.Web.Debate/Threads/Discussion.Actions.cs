@@ -88,13 +88,6 @@ public sealed partial class Discussion : IDiscussionActions
         if (model?.View.Find(request.Post) is not { } post)
             return false;
 
-        if (request.Action == RowAction.GiveFloor)
-        {
-            if (Meeting?.GiveFloor is { } giveFloor)
-                await giveFloor(post.Author);
-            return true;
-        }
-
         model.ChangeRow(post, request.Action);
         if (press.Subject is { } row)
             model.SetRefusal(row, refusal: null);

@@ -84,8 +84,7 @@ public sealed partial class Discussion
         var today = California.Day(Clock.GetUtcNow());
         if (model is null)
         {
-            // In a meeting, the discussion opens with the posts that were written since its agenda item was called.
-            var wantedPostCount = Meeting?.CountPostsSinceItemCalled(view) ?? InitialPostCount;
+            var wantedPostCount = Meeting?.CountPostsToOpenWith(view) ?? InitialPostCount;
             var shownPostCount = Math.Min(wantedPostCount, PostWindow.MaxInitialPosts);
             model = new DiscussionModel(view, viewer, today, readAtStartOfVisit!, IsOnOwnPage, shownPostCount);
             rowChannel = NewHtmlChannel();
@@ -93,7 +92,7 @@ public sealed partial class Discussion
         }
 
         var announcement = model.Apply(view, viewer, today);
-        model.ShowGiveFloorButtons(isOffered: Meeting?.GiveFloor is not null);
+        model.ShowMeetingEvents(Meeting?.Events ?? []);
 
         // New posts aren't announced during a vote, so that a screen reader doesn't talk over the call to vote.
         var isVoting = Meeting is { IsVoting: true };

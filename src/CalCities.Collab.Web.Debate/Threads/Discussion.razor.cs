@@ -23,8 +23,8 @@ public sealed partial class Discussion : LiveComponent
         new("posts", "Posts"),
         new("overview", "Overview", Anchors:
         [
-            "motion-", "poll-", "proposed-motions", "what-happened", "opening-post",
-            "where-we-stand", "thread-summary", "best-points", "open-questions", "our-groups",
+            "motion-", "poll-", "proposed-motions", "what-happened", "staff-analysis",
+            "where-we-stand", "thread-summary", "open-questions", "our-groups",
         ]),
     ];
 
@@ -67,18 +67,7 @@ public sealed partial class Discussion : LiveComponent
     private IDraftsAndMarksGrain ReadMarks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     /// <summary>Null except on the thread's own page.</summary>
-    private PageTab? OpeningTab
-    {
-        get
-        {
-            if (!IsOnOwnPage)
-                return null;
-
-            var postsTab = PageTabs[0];
-            var overviewTab = PageTabs[1];
-            return Tab ?? (model is { OpensOnOverview: true } ? overviewTab : postsTab);
-        }
-    }
+    private PageTab? OpeningTab => IsOnOwnPage ? Tab ?? PageTabs[0] : null;
 
     private string SectionClass
     {

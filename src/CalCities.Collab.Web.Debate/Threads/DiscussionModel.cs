@@ -11,9 +11,6 @@ namespace CalCities.Collab.Threads;
 /// </summary>
 internal sealed class DiscussionModel
 {
-    /// <summary>With more posts than this, the first is off screen for someone who is reading the latest.</summary>
-    private const int PostsOnAScreen = 4;
-
     private readonly bool isOnOwnPage;
 
     /// <summary>The range of posts that is on the page while no filter is set.</summary>
@@ -29,6 +26,8 @@ internal sealed class DiscussionModel
     /// <summary>The cards and notes that appear between posts, each with the post that it follows.</summary>
     private (PostId After, PostInsert Insert)[] inserts = [];
 
+    private ImmutableArray<PostInsert> meetingEvents = [];
+
     /// <param name="isOnOwnPage">False on a bill's or a meeting's page, where it shows no motions and opens at its end.</param>
     /// <param name="initialPostCount">How many of the latest posts the discussion opens with.</param>
     public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions readPosts, bool isOnOwnPage, int initialPostCount)
@@ -39,9 +38,6 @@ internal sealed class DiscussionModel
         this.readPosts = readPosts;
         this.isOnOwnPage = isOnOwnPage;
         HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
-        IsLong = view.Posts.Count > PostsOnAScreen;
-        var hasReadNothing = readPosts.IsEmpty();
-        OpensOnOverview = IsLong && hasReadNothing && !HasWritten;
         unfilteredWindow = PostWindow.AtEnd(view.Posts.Count, initialPostCount);
         Unread = new UnreadPosts(view, readPosts, viewer.Member, unfilteredWindow.From);
         if (isOnOwnPage && Unread.FirstNew is { } firstUnread)
@@ -67,12 +63,6 @@ internal sealed class DiscussionModel
 
     /// <summary>What meetings have done with this discussion's motions. Null until that has loaded.</summary>
     public ThreadProgress? Progress { get; private set; }
-
-    /// <summary>True if there was more than a screen of posts when the visit began.</summary>
-    public bool IsLong { get; }
-
-    /// <summary>True on her first visit to a long discussion. A phone then shows the state of the argument before its posts.</summary>
-    public bool OpensOnOverview { get; }
 
     /// <summary>The list of conditions for supporting the bill opens when she presses "If amended", or "Oppose" if it has any.</summary>
     public bool IsConditionsListOpen { get; set; }
@@ -216,11 +206,14 @@ internal sealed class DiscussionModel
             CloseForm();
     }
 
-    /// <summary>Gives others' posts a button with which the chair of a meeting recognizes their writers.</summary>
-    public void ShowGiveFloorButtons(bool isOffered)
+    /// <summary>Shows what a meeting has done among the posts.</summary>
+    public void ShowMeetingEvents(ImmutableArray<PostInsert> events)
     {
-        if (RowState.GivesFloor != isOffered)
-            RowState = RowState with { GivesFloor = isOffered };
+        if (events.SequenceEqual(meetingEvents))
+            return;
+
+        meetingEvents = events;
+        PlaceInserts();
     }
 
     public void CloseForm() => RowState = RowState with { Form = null };
@@ -252,7 +245,7 @@ internal sealed class DiscussionModel
     /// <summary>Puts the cards of motions and polls, and notes of events, between the posts. Unchanged inserts aren't redrawn.</summary>
     private void PlaceInserts()
     {
-        var newInserts = isOnOwnPage ? PostInsert.In(View, Progress?.Results ?? []).ToArray() : [];
+        var newInserts = (isOnOwnPage ? PostInsert.In(View, Progress?.Results ?? []) : PostInsert.Place(View, meetingEvents)).ToArray();
         if (newInserts.SequenceEqual(inserts))
             return;
 

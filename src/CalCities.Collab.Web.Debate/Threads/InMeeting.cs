@@ -1,4 +1,5 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Threads.Posts;
 
 namespace CalCities.Collab.Threads;
 
@@ -8,8 +9,11 @@ namespace CalCities.Collab.Threads;
 /// <param name="IsVoting">A screen reader then says nothing of new posts, so that they don't talk over the call to vote.</param>
 public sealed record InMeeting(MeetingId Meeting, DateTimeOffset Since, ImmutableArray<MemberId> Present, bool IsVoting)
 {
-    /// <summary>Gives a writer the floor. Null for all but those who preside.</summary>
-    public Func<MemberId, Task>? GiveFloor { get; init; }
+    /// <summary>So many posts from before the item was called are shown, so that the room sees where the debate left off.</summary>
+    private const int EarlierPostsShown = 2;
+
+    /// <summary>What the meeting has done on the item, oldest first. These lines stand among the posts.</summary>
+    public ImmutableArray<PostInsert> Events { get; init; } = [];
 
     /// <summary>Told as she types.</summary>
     public Action? Writing { get; init; }
@@ -17,8 +21,9 @@ public sealed record InMeeting(MeetingId Meeting, DateTimeOffset Since, Immutabl
     /// <summary>Told when her post is recorded.</summary>
     public Action<PostId>? Posted { get; init; }
 
-    public StanceTally StancesIn(ThreadView view) => StanceTally.Of(view, Present);
-
-    /// <summary>How many posts were written since the item was called.</summary>
-    public int CountPostsSinceItemCalled(ThreadView view) => view.Posts.Count - 1 - view.Posts.FindLastIndex(post => post.At < Since);
+    public int CountPostsToOpenWith(ThreadView view)
+    {
+        var postsSinceItemCalled = view.Posts.Count - 1 - view.Posts.FindLastIndex(post => post.At < Since);
+        return postsSinceItemCalled + EarlierPostsShown;
+    }
 }

@@ -4,19 +4,30 @@ namespace CalCities.Collab.Threads;
 
 public static class StanceSeats
 {
-    public static SeatCount ToSeats(this StanceTally stances)
+    /// <param name="members">How many could take a stance. Those who haven't get an empty seat.</param>
+    public static SeatCount ToSeats(this StanceTally stances, int members = 0)
     {
-        ImmutableArray<SeatGroup> groups =
-        [
-            new(SeatKind.Support, stances.Support, StanceWords.Name(Stance.For)),
-            new(SeatKind.Amend, stances.IfAmended, StanceWords.Name(Stance.IfAmended)),
-            new(SeatKind.Oppose, stances.Oppose, StanceWords.Name(Stance.Against)),
-        ];
+        var support = new SeatGroup(SeatKind.Support, stances.Support, StanceWords.Name(Stance.For));
+        var ifAmended = new SeatGroup(SeatKind.Amend, stances.IfAmended, StanceWords.Name(Stance.IfAmended));
+        var oppose = new SeatGroup(SeatKind.Oppose, stances.Oppose, StanceWords.Name(Stance.Against));
+        var silent = new SeatGroup(SeatKind.Empty, Math.Max(0, members - stances.Total), Label: "");
 
-        var sentence = string.Join(", ", groups.Select(group => FormattableString.Invariant($"{group.Count} {group.Label}")));
-        return new SeatCount(groups, Figure: FormattableString.Invariant($"{stances.Total}"), $"{sentence}.")
+        var sides = string.Join(", ", new[] { support, ifAmended, oppose }.Select(Describe));
+        var sentence = silent.Count == 0 ? $"{sides}." : FormattableString.Invariant($"{sides}, {silent.Count} without a stance.");
+        return new SeatCount([support, ifAmended, silent, oppose], Figure: FormattableString.Invariant($"{stances.Total}"), sentence)
         {
             Caption = $"{Plural.Word(stances.Total, "has", "have")} a stance",
         };
     }
+
+    /// <summary>The shape of a stance in a chart, on a button and beside a name.</summary>
+    public static SeatKind ToSeat(this Stance stance) => stance switch
+    {
+        Stance.For => SeatKind.Support,
+        Stance.IfAmended => SeatKind.Amend,
+        Stance.Against => SeatKind.Oppose,
+        _ => SeatKind.Empty,
+    };
+
+    private static string Describe(SeatGroup group) => FormattableString.Invariant($"{group.Count} {group.Label}");
 }

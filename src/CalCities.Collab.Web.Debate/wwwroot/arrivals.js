@@ -26,6 +26,11 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
     const newCard = () => cards().find(card => !seenCards.has(card.id));
     if (!leftAtEnd.has(stream)) seenUpTo.set(stream, total());
 
+    // Where posts have no buttons, as on the chair's stage, they can move: a reader at their end stays there.
+    const scroller = section.closest('[data-follows-posts]') && section.querySelector('.thread-posts');
+    let isAtEnd = true;
+    scroller?.addEventListener('scroll', () => { isAtEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < 24; });
+
     /** All of it is in sight, or enough of a long one. @param {Element} element */
     function isShown(element) {
         const { top, bottom, height } = element.getBoundingClientRect(), edge = lowerEdge();
@@ -41,6 +46,7 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
     }
 
     function update() {
+        if (scroller && isAtEnd) scroller.scrollTop = scroller.scrollHeight;
         if (!document.hidden) {
             const last = rows().filter(row => Number(row.dataset.row) > (seenUpTo.get(stream) ?? 0)).findLast(isShown);
             if (last) seenUpTo.set(stream, Number(last.dataset.row));

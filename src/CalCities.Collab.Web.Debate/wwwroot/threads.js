@@ -143,17 +143,15 @@ function cite(button, isReply) {
  * @param {string} name
  */
 export function openTab(section, name) {
-    const tabs = section.querySelector('.thread-bar > .tabs'), before = section.dataset.tab;
-    if (!tabs?.getClientRects().length || !before || before === name) return;
+    const parts = section.querySelector('.thread-bar > .parts'), before = section.dataset.tab;
+    if (!parts?.getClientRects().length || !before || before === name) return;
+    const hadFocus = parts.contains(document.activeElement);
     scrolled[before] = scrollY;
     section.dataset.tab = name;
-    for (const link of tabs.querySelectorAll('a')) {
-        if (link.search !== `?tab=${name}`) {
-            link.removeAttribute('aria-current');
-            continue;
-        }
-        link.setAttribute('aria-current', 'page');
-        history.replaceState(history.state, '', link.href);
+    for (const link of parts.querySelectorAll('a')) {
+        if (link.search === `?tab=${name}`) history.replaceState(history.state, '', link.href);
+        // The link that she pressed is hidden now, and the other one has its place.
+        else if (hadFocus) link.focus({ preventScroll: true });
     }
     scrollTo({ top: scrolled[name] ?? 0, behavior: 'instant' });
 }
@@ -162,7 +160,7 @@ addEventListener('click', event => {
     const link = /** @type {Element} */ (event.target).closest('a'), section = link?.closest('.debate');
     if (!(section instanceof HTMLElement) || link?.pathname !== location.pathname) return;
     const target = document.getElementById(link.hash.slice(1));
-    const name = target?.closest('.about') ? 'overview' : link.closest('.tabs') && new URLSearchParams(link.search).get('tab');
+    const name = target?.closest('.about') ? 'overview' : link.closest('.parts') && new URLSearchParams(link.search).get('tab');
     if (!name || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     event.stopPropagation();

@@ -126,19 +126,14 @@ public sealed partial class ItemDiscussion
 
     private InMeeting SettingOf(Room room, WritingPlace place)
     {
-        var session = room.Session!;
         var item = place.Item.Item;
-        ImmutableArray<MemberId> present =
-            [.. session.Taking.Where(seat => !session.Roll.IsRecused(seat, item)).Select(seat => seat.Occupant!.Value)];
-        return new(room.View.Meeting, room.View.CalledAt(item) ?? room.Now, present, IsVoting: session.Vote is not null)
+        var called = room.View.CalledAt(item) ?? room.Now;
+        return new(room.View.Meeting, called, room.TakingPartIn(item), IsVoting: room.Session!.Vote is not null)
         {
-            GiveFloor = room.Role.CanTakeChairsSteps && !IsLeftBehind ? GiveFloor : null,
+            Events = ItemEvents.Of(room.View, item),
             Writing = NoteWriting,
             Posted = post => NotePosted(place, post),
         };
-
-        Task GiveFloor(MemberId writer) => room.Actions.Start(
-            room, new("Give the floor", new MeetingCommand.RecognizeMember(session.Roll.SeatOf(writer)?.Holder ?? writer)));
     }
 
     private Task AskFor()

@@ -230,7 +230,9 @@ export function start(root, _owner, { stream }) {
     function cursorInWords() {
         if (!cursor) return rows().some(needsCall) ? 'Tap a name to enter a spoken vote.' : 'Everyone has been called.';
         const { name } = cursor.dataset;
-        return needsCall(cursor) ? `Now calling: ${name}` : `Selected: ${name}`;
+        if (needsCall(cursor)) return `Now calling: ${name}`;
+        const hasOwnBallot = cursor.dataset.state === 'Settled' && cursor.dataset.choice;
+        return hasOwnBallot ? `${name} voted on a device, and only they can change it.` : `Selected: ${name}`;
     }
 
     function write(part, words) {

@@ -49,6 +49,9 @@ class CountDown extends HTMLElement {
         const text = left > 0 ? `${clock} left` : `${this.getAttribute('end')}${whole > 0 ? `, ${clock} over` : ''}`;
         if (this.shown.textContent !== text) this.shown.textContent = text;
         this.classList.toggle('short', left <= 10);
+        this.classList.toggle('over', left <= 0);
+        const ring = Number(this.getAttribute('ring'));
+        if (ring) this.style.setProperty('--left', `${Math.max(0, Math.ceil(100 * left / ring))}%`);
         const passed = this.ahead.filter(([at]) => left <= at);
         if (passed.length === 0) return;
         this.ahead = this.ahead.filter(([at]) => left > at);

@@ -248,6 +248,12 @@ document.addEventListener('click', ({ target }) => {
     target.dataset.pressed = '';
 });
 
+// A folded card shows a form that opens in it. Once she works there, the card stays open after the form is gone.
+document.addEventListener('focusin', ({ target }) => {
+    const unfold = target.closest('.card:has(> .unfold)')?.querySelector(':scope > .unfold');
+    if (unfold !== target) unfold?.setAttribute('aria-expanded', 'true');
+});
+
 // A link to something in a folded card unfolds it. One to something that the page draws only later, as in another tab, still leads there.
 let revealed;
 function reveal() {

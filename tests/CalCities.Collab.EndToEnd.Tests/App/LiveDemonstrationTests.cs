@@ -113,10 +113,11 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         Assert.True(title!.Y >= above!.Y + above.Height, "The guide covers the debate's title.");
         await Next("Go to the meeting", picture: "1-debate");
 
+        await Expect(Part(phone, "Speakers")).ToContainTextAsync("has the floor");
+        await Expect(Part(phone, "Discussion")).ToContainTextAsync("Our council would support this");
+        await Picture("2-room");
         await Expect(Button(phone, "Yes")).ToBeVisibleAsync();
-        await Expect(Part(phone, "Discussion")).ToContainTextAsync("Where the room stands");
-        await Picture("2-room", ".room-talk");
-        await Picture("2-vote", "main");
+        await Picture("2-vote");
         await Press(phone, "Yes");
         await Expect(guide).ToContainTextAsync("You can change it until the vote closes");
         await Next("See the bill", picture: null);
@@ -137,12 +138,11 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
             await link.ClickAsync();
         }
 
-        async Task Picture(string? name, string? part = null)
+        async Task Picture(string? name)
         {
             if (name is null || Environment.GetEnvironmentVariable("COLLAB_PICTURES") is not { } folder)
                 return;
-            if (part is not null)
-                await phone.Page.Locator(part).EvaluateAsync("part => scrollBy(0, part.getBoundingClientRect().top - 110)");
+            await phone.Loaded();
             await phone.Page.ScreenshotAsync(new() { Path = Path.Combine(folder, "story", $"{name}.png") });
         }
     }

@@ -95,7 +95,7 @@ public sealed partial class ManualWalkTests
         await chair.Pick("5. SB 594");
         await member.Sees("I have a conflict of interest");
         await chair.Press("Continue to the report", "Open public comment");
-        await member.Press("Speak", "For");
+        await member.Press("Ask to speak", "For");
         await chair.Press("Next speaker:", "Done speaking", "Close public comment");
         await member.Press("Move");
         await member.Pick("Move the staff recommendation");
@@ -129,7 +129,9 @@ public sealed partial class ManualWalkTests
         foreach (var other in Others[4..7])
             await ChangeOnTheRoll(clerk, other, "Is back");
         await Send("staff", new GroupId("eq").Stream, new GroupCommand.VacateSeat(Others[^1]));
+        await member.Press("Who is here");
         await member.Sees("No longer seated:");
+        await member.Tap("Close");
         await chair.Finds("33 of 63 present");
         await chair.Press("Record 3 members as not voting", "Close the vote");
         await member.Finds("Vote 1: adopted");

@@ -28,7 +28,7 @@ public sealed class OtherBrowsersTests(Chromium chromium)
 
         await using var committee = await SmallCommittee.Found(host.Address);
         await committee.Meet(SmallCommittee.Moment.RollCall);
-        await browser.Sees(".vote-alerts a");
+        await browser.Sees(".live-strip a");
         // Not by that link, which scrolls to the ballot: a press here aims once, at a place on the screen.
         await browser.Go(new(host.Address, $"/meetings/{committee.Meeting}"));
         await browser.Press(".ballots button");

@@ -63,16 +63,16 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
 
         await committee.Do(new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
         await orca.Until($"Vote now: {committee.Title}");
-        await member.TabTo(".vote-alerts a");
-        Assert.DoesNotContain("Vote now", await orca.Until($"{committee.Title} link"), StringComparer.Ordinal);
+        await member.TabTo(".live-strip a");
+        await orca.Until("Vote now link");
         await Press("Return", "Your ballot");
         Assert.Matches(@"removed: ?Keep\W+added: ?Lower\W+the rates", (await orca.Until("the rates"))[^1]);
         await Press("Tab", "Yes toggle button not pressed");
         await Press("Tab", "No toggle button not pressed");
         await Press("Return", "Recorded: No. Receipt");
         Assert.Contains(await committee.News(), happened => happened is MeetingEvent.Voted { Choice: Choice.No });
-        await Press("shift+2", "heading level 2");
-        await Press("p", "Rates.");
+        await Press("shift+2", "Vote open heading level 2");
+        await Press("shift+2", "Rates heading level 2");
         await orca.Press("p");
         Assert.Matches(@"^\W*removed:\W*Keep\W+added:\W*Lower\W+the rates", await Said("the rates"));
 
@@ -87,7 +87,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await Hears("Seconded.");
 
         await member.TabTo(".member-bar button");
-        await Press("Return", "Speak dialog");
+        await Press("Return", "Ask to speak dialog");
         await Press("Tab", "Close push button.");
         await Press("Tab", "For push button.");
         await Press("Return", "You are on the list.");

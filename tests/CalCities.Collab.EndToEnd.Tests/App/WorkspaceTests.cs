@@ -55,9 +55,8 @@ public sealed class WorkspaceTests(SmallDemo hub, Chromium chromium)
         var thread = await WithPosts("Seventy posts", 70);
         await using var phone = await chromium.Visit(hub.Address, new(390, 844));
         await phone.SignIn("eq-member-22", $"/threads/{thread}");
-        await Expect(Part(phone, "Where we stand")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator(".to-overview:visible")).ToBeInViewportAsync();
         await phone.SendsPresses();
-        await OpenTab(phone, "Posts");
         await Expect(phone.WritingBox()).ToBeEnabledAsync();
         await Expect(phone.Page.Locator("#post-p11 .words")).ToBeInViewportAsync();
         await Expect(phone.WritingBox()).ToBeInViewportAsync(new() { Ratio = 1 });
@@ -71,9 +70,9 @@ public sealed class WorkspaceTests(SmallDemo hub, Chromium chromium)
         await Press(phone, "Bulleted list");
         await Press(phone, "Preview");
         await Expect(Part(phone, "Preview").Locator("li strong")).ToHaveTextAsync("Rates follow costs");
-        await OpenTab(phone, "Overview");
+        await SwitchTo(phone, "overview");
         await Expect(phone.Posts()).ToBeHiddenAsync();
-        await OpenTab(phone, "Posts");
+        await SwitchTo(phone, "posts");
         await Expect(phone.WritingBox()).ToHaveValueAsync("- **Rates follow costs**");
         await phone.PostButton().ClickAsync();
         await Expect(phone.Posts().Locator("li li strong")).ToBeInViewportAsync();

@@ -44,6 +44,7 @@ public sealed class ConversationJourneyTests(SmallDemo hub, Chromium chromium)
         await Press(chair, "Move the discussion");
         await chair.SendsPresses();
 
+        await Unfold(chair, "Proposed motions");
         await Press(chair, "Propose a motion");
         await page.GetByLabel("Wording").FillAsync("Tour a compost site in May");
         await page.Locator(".thread-bar").GetByRole(AriaRole.Link, new() { Name = "Environmental Quality" }).ClickAsync();

@@ -33,6 +33,7 @@ public sealed class DebateJourneyTests(SmallDemo hub, Chromium chromium)
         await Part(officer, "What our groups say").GetByRole(AriaRole.Radio, new() { Name = "If amended" }).First.CheckAsync();
         await Part(officer, "What our groups say").GetByLabel("Reasons").First.FillAsync("Outreach must come first.");
         await Button(officer, "Send the view").First.ClickAsync();
+        await Unfold(chair, "What our groups say");
         await Part(chair, "What our groups say").Locator("summary", new() { HasText = "LGBTQ" }).First.ClickAsync();
         await Expect(Part(chair, "What our groups say")).ToContainTextAsync("Outreach must come first.");
         await chair.Page.Locator("summary", new() { HasText = "Answer this view" }).ClickAsync();
@@ -50,6 +51,7 @@ public sealed class DebateJourneyTests(SmallDemo hub, Chromium chromium)
         await post.GetByRole(AriaRole.Button, new() { Name = "More" }).ClickAsync();
         await post.GetByRole(AriaRole.Button, new() { Name = "Propose a motion" }).ClickAsync();
         await Press(member, "Propose this motion");
+        await Unfold(chair, "Proposed motions");
         await Press(chair, "Suggest a change");
         await chair.Page.GetByLabel("Conditions").FillAsync(Typed.Replace("90", "30", StringComparison.Ordinal));
         await Press(chair, "Send the suggestion");

@@ -47,7 +47,7 @@ public sealed class PolicyBookTests(SmallDemo hub, Chromium chromium) : IClassFi
         await Expect(mover.Page.GetByLabel("The policy as it should read")).ToHaveValueAsync(Old);
         await mover.Page.GetByLabel("The policy as it should read").FillAsync(New);
         await Press(mover, "Move it");
-        await Expect(mover.Page.Locator(".motion.now > .redline ins")).ToContainTextAsync("twice");
+        await Expect(mover.Page.Locator(".motion.now .redline ins")).ToContainTextAsync("twice");
         await Do(new MeetingCommand.SecondMotion(1, new MemberId("board-member-02")), new MeetingCommand.OpenVote(1, VoteMethod.HandCount),
             new MeetingCommand.EnterHands(1, 40, 2, 0), new MeetingCommand.CloseVote(1));
 

@@ -74,7 +74,7 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
             isOpen = !isOpen;
             vote += isOpen ? 1 : 0;
             await committee.Do(isOpen ? new MeetingCommand.OpenVote(1, VoteMethod.RollCall) : new MeetingCommand.VoidVote(vote, "Again"));
-            return isOpen ? "#ballot" : ".vote:not(.due)";
+            return isOpen ? "#ballot" : ".closed-vote";
         }
     }
 
@@ -169,7 +169,8 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
     {
         await reader.SendsPresses();
         var (page, random, wanted) = (reader.Page, new Random(reader.Page.ViewportSize!.Width), Effort.Of(gate: 100, full: 500));
-        var (taps, refused) = (0, 0);
+        var taps = 0;
+        List<string> refused = [];
 
         for (var round = 0; taps < wanted; round++)
         {
@@ -178,6 +179,7 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
             await Settle(page);
             var aimed = await page.EvaluateAsync<string[]>("aim()");
             random.Shuffle(aimed);
+            List<string> arrivals = [];
             foreach (var (x, y, name) in aimed.Take(5).Select(Parse))
             {
                 // Each tap was aimed before all that has arrived in its round, and comes right after the last of that.
@@ -185,18 +187,24 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
                 {
                     // An edit that overtook her Agree would have it refused, and a refusal rightly moves the page.
                     await Expect(page.Locator("[data-press][aria-busy]")).ToHaveCountAsync(0);
-                    await page.Locator(await arrive(random)).WaitForAsync(new() { State = WaitForSelectorState.Attached });
+                    arrivals.Add(await arrive(random));
+                    await page.Locator(arrivals[^1]).WaitForAsync(new() { State = WaitForSelectorState.Attached });
                 }
                 await page.EvaluateAsync("[isTapping, arrived, pressedAt] = [true, null, performance.now()]");
                 await page.Mouse.ClickAsync(x, y);
                 var arrived = await page.EvaluateAsync<string?>("[arrived, isTapping = false, pressedAt = null][0]");
                 Assert.Equal((taps, name), (taps, arrived ?? name));
-                (taps, refused) = (taps + 1, refused + (arrived is null ? 1 : 0));
+                taps++;
+
+                // Agree is rightly refused on words that were edited since she aimed.
+                var isEdited = arrivals.Exists(arrival => arrival.StartsWith($"#{name.Split(':')[0]} .words", StringComparison.Ordinal));
+                if (arrived is null && !isEdited)
+                    refused.Add($"Tap {taps} on {name}, after {string.Join(", ", arrivals)}");
             }
         }
 
-        TestContext.Current.TestOutputHelper!.WriteLine($"{refused} of {taps} taps were refused.");
-        Assert.InRange(refused, 0, taps / 100);
+        TestContext.Current.TestOutputHelper!.WriteLine($"{refused.Count} of {taps} taps were refused. {string.Join("; ", refused)}");
+        Assert.InRange(refused.Count, 0, taps / 100);
         await reader.Leave();
 
         static (float X, float Y, string Name) Parse(string aim) => aim.Split('|', 3) is [var x, var y, var name]
@@ -423,12 +431,11 @@ public sealed class SteadyDebateTests(SmallDemo hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_long_discussion_shows_its_opening_post_and_prints_every_post_from_the_first_page_on()
+    public async Task A_long_discussion_prints_every_post_from_the_first_page_on()
     {
         await using var debate = await FastDebate.Start(hub.Address, PostWindow.MaxInitialPosts + 5);
         await using var reader = await chromium.VisitThread(hub.Address, Reader, debate.Thread);
         await Expect(reader.Page.Locator("#post-p1")).ToHaveCountAsync(0);
-        await Expect(reader.Page.Locator("#opening-post")).ToContainTextAsync("Rural haulers");
 
         using var printed = PdfDocument.Open(await reader.Page.PdfAsync());
 

@@ -65,27 +65,27 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await Look("roll", chair, clerk, phone);
         await Press(chair, "Call to order");
         await Press(chair, "Yes, call to order now");
-        await Assertions.Expect(phone.Page.GetByText("In session", new() { Exact = true })).ToBeVisibleAsync();
+        await Assertions.Expect(phone.Page.GetByText("Live", new() { Exact = true })).ToBeVisibleAsync();
 
         // The consent calendar, less the item that a member pulls.
         await CallItem(chair, 3).ClickAsync();
         await Use(keyboard, Button(keyboard, "Pull an item"));
         await keyboard.Page.GetByLabel("Which item").SelectOptionAsync(new SelectOptionValue { Label = "4. AB 306: building standards" });
         await Use(keyboard, Button(keyboard, "Pull the item"));
-        await Assertions.Expect(Part(phone, "Agenda")).ToContainTextAsync("pulled from the consent calendar");
+        await Finds(phone, "Agenda and papers", "pulled from the consent calendar");
         await Choose(phone, "More", "Vote No or abstain");
         await phone.Page.GetByLabel("Vote on that item").SelectOptionAsync("Abstain");
         await Submit(phone, "Record it");
-        await Assertions.Expect(Part(keyboard, "Agenda")).ToContainTextAsync($"{Name(OnPhone)}: recorded Abstain on this item");
+        await Finds(keyboard, "Agenda and papers", $"{Name(OnPhone)}: recorded Abstain on this item");
         await Choose(phone, "Move", "Adopt the consent calendar");
         await Use(keyboard, Button(keyboard, "Second"));
         await Look("motion", chair, keyboard, phone);
         await Assertions.Expect(Part(chair, "Next step")).ToContainTextAsync("Public comment on this item has not been heard yet.");
         await Look("warned", chair);
         await Press(chair, "Ask for unanimous consent");
-        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("the item on the consent calendar is adopted.");
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("The item on the consent calendar is adopted.");
         await Press(chair, "Close the vote");
-        await Results(keyboard, "Vote 1: adopted");
+        await Outcome(keyboard, "adopted");
         await Press(chair, "Finish the item");
 
         // The pulled item, by a show of hands.
@@ -97,7 +97,7 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await Dialog(clerk).GetByLabel("No", new() { Exact = true }).FillAsync("0");
         await Submit(clerk, "Save the count");
         await Press(chair, "Close the vote: 5 yes, 0 no, 0 abstaining");
-        await Results(keyboard, "Vote 2: adopted");
+        await Outcome(keyboard, "adopted");
         await Press(chair, "Finish the item");
         // The bill: who has an interest goes out of it, the others speak.
         await CallItem(chair, 5).ClickAsync();
@@ -106,14 +106,14 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await Look("interests", chair, keyboard, phone, recused);
         await Submit(recused, "Record the recusal");
         await Assertions.Expect(recused.Page.GetByText("You are recused", new() { Exact = true })).ToBeVisibleAsync();
-        await Assertions.Expect(Row(keyboard, Recused)).ToContainTextAsync("recused");
+        await OnTheRoll(keyboard, Recused, "recused");
         await Press(chair, "Open public comment");
         await Assertions.Expect(Button(phone, "I have a conflict of interest")).ToHaveCountAsync(0);
         await Press(clerk, "Add a speaker");
         await Dialog(clerk).GetByLabel("Name", new() { Exact = true }).FillAsync("A resident of Arcata");
         await Submit(clerk, "Add to the list");
         await Press(chair, "Next speaker: A resident of Arcata");
-        await Use(keyboard, Button(keyboard, "Speak"));
+        await Use(keyboard, Button(keyboard, "Ask to speak"));
         await Use(keyboard, Button(keyboard, "For"));
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync("A resident of Arcata has the floor");
         await Look("speaker", keyboard, phone);
@@ -176,7 +176,7 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await Choose(chair, "Other actions", "Void vote 3");
         await chair.Page.GetByLabel("Why?").FillAsync("The wording was read wrongly.");
         await Press(chair, "Void the vote");
-        await Results(phone, "Vote 3: void");
+        await Outcome(phone, "void");
         await Assertions.Expect(wall.Page.Locator(".stage")).ToContainTextAsync("Vote 3 was voided and will be taken again.");
         await Press(chair, "Open the roll call");
 
@@ -187,41 +187,45 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await phone.Page.GotoAsync("about:blank");
         await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "No", Exact = true }).ClickAsync();
         await EnterVote(clerk, Name(WithoutDevice), "Abstain");
-        await Assertions.Expect(Row(keyboard, OnPhone)).ToContainTextAsync("not connected");
+        await OnTheRoll(keyboard, OnPhone, "not connected");
         await Button(chair, "Close the vote").ClickAsync(new() { Force = true });   // told to be out of order, and pressed all the same
         await Assertions.Expect(Part(chair, "Next step").GetByRole(AriaRole.Alert))
             .ToContainTextAsync($"Not yet accounted for: {Name(OnPhone)}.");
         await ChangeOnTheRoll(chair, OnPhone, "Unreachable");
         await Press(chair, "Close the vote");
-        await Results(keyboard, "Vote 4: failed");
+        await Outcome(keyboard, "failed");
         await Assertions.Expect(Part(keyboard, "Vote")).ToContainTextAsync("The motion before it, “");
         await Assertions.Expect(wall.Page.Locator(".outcome")).ToContainTextAsync("Failed");
         await Look("result", chair, keyboard, wall);
+        await Press(keyboard, "Results");
         var roll = keyboard.Page.GetByRole(AriaRole.Table, new() { Name = "Roll of vote 4" });
         await Assertions.Expect(roll.GetByRole(AriaRole.Row, new() { Name = Name(AtKeyboard) })).ToContainTextAsync("No, in place of Yes");
         await Assertions.Expect(roll.GetByRole(AriaRole.Row, new() { Name = Name(WithoutDevice) })).ToContainTextAsync("Abstain, entered by the clerk");
+        await Press(keyboard, "Close");
 
         // The amendment and the motion; the phone is awake again and lands on the open ballot.
         await Press(chair, "Open the roll call");
         await phone.Page.GotoAsync(Meeting);
         await Assertions.Expect(Receipt(phone)).ToHaveTextAsync("Your vote isn’t recorded yet.");
         await AllSayYes(chair, clerk, keyboard, phone, closing => closing.DblClickAsync());
-        await Results(phone, "Vote 5: adopted");
+        await Outcome(phone, "adopted");
         await Assertions.Expect(Button(chair, "Open the roll call")).ToBeVisibleAsync();   // a second press has opened nothing
         await Assertions.Expect(Part(phone, "On the floor").Locator(".motion")).ToContainTextAsync("hearings in the evening");
         await Press(chair, "Open the roll call");
         await AllSayYes(chair, clerk, keyboard, phone, closing => closing.ClickAsync());
-        await Results(recused, "Vote 6: adopted");
+        await Outcome(recused, "adopted");
         await Press(chair, "Finish the item");
 
         // A phone whose line is cut, its page kept for when it is back: it shows, and changes nothing else.
         phone.Forgive("Failed to");
         await phone.Page.RouteAsync("**/_blazor/**", route => route.AbortAsync());
         await phone.DropConnection();
+        await Press(keyboard, "Who is here");
         await Assertions.Expect(Row(keyboard, OnPhone)).ToContainTextAsync("in the room, not connected");
         await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
         await phone.Page.UnrouteAsync("**/_blazor/**");
         await Assertions.Expect(Row(keyboard, OnPhone)).Not.ToContainTextAsync("not connected");
+        await Press(keyboard, "Close");
 
         // Without a quorum the page says what is left to do.
         await Choose(phone, "More", "Leave the meeting");
@@ -299,10 +303,12 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
         await EnterVote(clerk, $"{last} (Voting Delegate)", "Yes");
         await Press(president, "Close the vote");
 
-        await Results(one, "Vote 1: adopted");
+        await Outcome(one, "adopted");
+        await Press(one, "Results");
         await Assertions.Expect(one.Page.Locator(".result").First).ToContainTextAsync(
             "The General Assembly adopts the motion: “The cities ask the Legislature for a lasting fund for local roads and bridges”.");
         await Assertions.Expect(one.Page.Locator(".result tr.mine")).ToContainTextAsync(first);
+        await Press(one, "Close");
         await Look("assembly-result", president, one);
         foreach (var visitor in new[] { clerk, president, one, other })
         {
@@ -326,21 +332,20 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
             await Assertions.Expect(seated.Page.GetByText(new Regex(@"of \d+ present"))).ToHaveTextAsync([$"Quorum: 2 {counts}"]);
         }
 
-        await Assertions.Expect(seated.Page.Locator(".roll .mine")).ToContainTextAsync($"{city} (Voting Delegate)");
+        await seated.Loaded();
+        await LookAt(seated, "Who is here",
+            roll => Assertions.Expect(roll.Locator(".mine")).ToContainTextAsync($"{city} (Voting Delegate)"));
 
         Task Names(string where) =>
             Assertions.Expect(seated.Page.Locator($"{where} a[href='/people/delegate-001']")).ToHaveTextAsync("Voting Delegate");
     }
 
-    /// <summary>Buttons and receipt stay whole at a short phone's lower edge; far below them, "Vote now" leads back.</summary>
+    /// <summary>Buttons and receipt stay whole at a short phone's lower edge, so the header needs no link to them.</summary>
     private static async Task NothingCoversTheBallot(Visitor phone)
     {
-        var voteNow = phone.Page.Locator(".vote-now");
+        var voteNow = phone.Page.Locator(".to-ballot");
         await Assertions.Expect(Receipt(phone)).ToBeVisibleAsync();
         await phone.See(new(390, 660));
-        await phone.Page.EvaluateAsync("scrollTo(0, 9999)");
-        await Assertions.Expect(voteNow).ToBeVisibleAsync();
-        await phone.Page.EvaluateAsync("scrollTo(0, 0)");
         await Assertions.Expect(voteNow).ToBeHiddenAsync();
         await Assertions.Expect(phone.Page.Locator("#ballot .ballots")).ToBeInViewportAsync(new() { Ratio = 1 });
         await Assertions.Expect(Receipt(phone)).ToBeInViewportAsync(new() { Ratio = 1 });
@@ -372,7 +377,14 @@ public sealed class MeetingTests(SmallDemo hub, Chromium chromium) : IClassFixtu
 
     private static ILocator Receipt(Visitor visitor) => Part(visitor, "Vote").Locator(".receipt");
 
-    private static Task Results(Visitor visitor, string line) => Assertions.Expect(visitor.Page.Locator(".result summary").First).ToContainTextAsync(line);
+    private static Task Outcome(Visitor visitor, string words) =>
+        Assertions.Expect(Part(visitor, "Vote").Locator(".outcome")).ToContainTextAsync(words, new() { IgnoreCase = true });
+
+    private static Task Finds(Visitor member, string part, string words) =>
+        LookAt(member, part, shown => Assertions.Expect(shown).ToContainTextAsync(words));
+
+    private static Task OnTheRoll(Visitor member, string persona, string words) =>
+        LookAt(member, "Who is here", _ => Assertions.Expect(Row(member, persona)).ToContainTextAsync(words));
 
     /// <summary>Goes to a control with the Tab key and presses it with Enter.</summary>
     private static async Task Use(Visitor visitor, ILocator control)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Meetings.Floor;
@@ -34,18 +35,23 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         await phone.WritingBox().FillAsync(Question);
         await phone.PostButton().ClickAsync();
         await Expect(chair.Posts()).ToContainTextAsync(Question);
-        await Press(chair, "Give the floor");
-        await Expect(Part(phone, "Speakers")).ToContainTextAsync($"{name} has the floor.");
+        await Press(chair, $"Recognize {name}");
+        await Expect(Part(phone, "Speakers")).ToContainTextAsync("You have the floor");
+        await Expect(phone.Page.Locator(".your-turn")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(phone.Page).ToHaveTitleAsync(new Regex("^● You have the floor"));
         await chair.WritingBox().FillAsync("No, only new wells.");
         await chair.PostButton().ClickAsync();
         await Expect(phone.Posts()).ToContainTextAsync("No, only new wells.");
         await phone.Page.GetByRole(AriaRole.Group, new() { Name = "Your stance" }).GetByText("Support").ClickAsync();
-        await Expect(discussion.GetByRole(AriaRole.Group, new() { Name = "Where the room stands" })).ToContainTextAsync("1 Support");
+        await Expect(Part(chair, "Speakers").Locator(".standing")).ToContainTextAsync("1 Support");
         Assert.Empty(await chair.SeriousBarriers());
 
         await Expect(discussion).ToContainTextAsync("Only the group and staff read it.");
         await phone.WritingBox().FillAsync(Unsent);
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        await phone.Page.EvaluateAsync("scrollTo(0, 9999)");
+        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Vote now" }).ClickAsync();
+        await Expect(phone.Page.Locator(".ballots")).ToBeInViewportAsync(new() { Ratio = 1 });
         await Press(phone, "Yes");
         await Expect(Part(phone, "Vote").Locator(".key")).ToContainTextAsync("1 Yes");
         await Expect(phone.WritingBox()).ToHaveValueAsync(Unsent);
@@ -56,6 +62,7 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         foreach (var visitor in new[] { chair, phone })
             await Expect(Part(visitor, "Vote").Locator(".outcome, .standing")).ToContainTextAsync(["Adopted", "4 yes, 1 no"]);
 
+        await Expect(phone.Posts().Locator(".meeting-event")).ToContainTextAsync(["The vote opened", "Adopted"]);
         var thread = await chair.Page.Locator(".in-meeting").GetAttributeAsync("data-stream");
         await chair.Page.GotoAsync($"/meetings/{committee.Meeting}/screen");
         await Expect(chair.Page.Locator("#wall").Locator(".outcome, .figure")).ToHaveTextAsync(["Adopted", "4–1"]);

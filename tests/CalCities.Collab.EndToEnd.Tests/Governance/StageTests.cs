@@ -22,11 +22,6 @@ public sealed class StageTests(SmallDemo hub, Chromium chromium)
         }
         """;
 
-    private const string Controls = """
-        () => [...document.querySelectorAll('a[href], button, input, select, textarea, summary')]
-          .filter(control => control.checkVisibility({ visibilityProperty: true }) && !control.matches('.seats *, .skip')).length
-        """;
-
     /// <summary>What Chrome does to each text when it translates a page.</summary>
     private const string Translate = """
         () => {
@@ -48,7 +43,7 @@ public sealed class StageTests(SmallDemo hub, Chromium chromium)
         await committee.Meet(Moment.Calendar);
         await committee.Do(new MeetingCommand.FinishItem());
         await chair.Page.GotoAsync($"/meetings/{committee.Meeting}");
-        await Button(chair, "Screens").WaitForAsync();
+        await chair.Page.Locator(".chair-stage[data-ready]").WaitForAsync();
         var (bar, lastName) = (Part(chair, "Next step"), chair.Page.Locator(".seats > button").Last);
         HashSet<(float X, float Y)> buttonPlaces = [], namePlaces = [];
         await chair.Page.EvaluateAsync("window.presses = 0");
@@ -57,7 +52,7 @@ public sealed class StageTests(SmallDemo hub, Chromium chromium)
         await Steps("Open public comment", "Close public comment");
         await PressInView(Button(chair, $"{Name(Members[0])} moves"), Button(chair, $"{Name(Members[1])} seconds"));
         await Assertions.Expect(bar).ToContainTextAsync("Is there any discussion on the motion?");
-        Assert.InRange(await chair.Page.EvaluateAsync<int>(Controls), 1, 15);
+        Assert.InRange(await ControlsBesideNames(chair), 1, 15);
         await PressInView(Button(chair, "Amend"));
         await chair.Page.GetByLabel("Words to add").FillAsync("for one year");
         await Assertions.Expect(Dialog(chair).Locator("ins")).ToContainTextAsync("for one year");
@@ -82,6 +77,7 @@ public sealed class StageTests(SmallDemo hub, Chromium chromium)
         Assert.Empty(await chair.LayoutFaults());
         Assert.Empty(await chair.SeriousBarriers());
 
+        await Open(chair, "Notes for the minutes");
         await chair.Page.GetByLabel("Your notes for the minutes").FillAsync("A grocer thanked the committee.");
         await Steps("Finish the item");
         await Assertions.Expect(chair.Page.GetByText("Saved.")).ToBeVisibleAsync();
@@ -156,11 +152,11 @@ public sealed class StageTests(SmallDemo hub, Chromium chromium)
 
         foreach (var part in new[] { Part(phone, "On the floor"), phone.Page.GetByRole(AriaRole.Timer), Part(phone, "Your actions") })
             await Assertions.Expect(part).ToBeInViewportAsync(new() { Ratio = 1 });
-        await Press(phone, "Speak");
+        await Press(phone, "Ask to speak");
         await Dialog(phone).WaitForAsync();
         Assert.Empty(await phone.SeriousBarriers());
         await phone.Page.Keyboard.PressAsync("Escape");
-        await Assertions.Expect(Button(phone, "Speak")).ToBeFocusedAsync();
+        await Assertions.Expect(Button(phone, "Ask to speak")).ToBeFocusedAsync();
         Assert.False(await phone.Page.EvaluateAsync<bool>("performance.getEntries().some(file => file.name.includes('MudBlazor'))"));
 
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));

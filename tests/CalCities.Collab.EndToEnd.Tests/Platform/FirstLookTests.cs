@@ -241,14 +241,15 @@ public sealed class FirstLookTests(SmallDemo hub, Chromium chromium)
         await Press(phone, "Oppose");
         await Press(phone, "Post");
         await Press(phone, "More for post 1");
-        await OpenTab(phone, "Overview");
+        await SwitchTo(phone, "overview");
+        await Unfold(phone, "Proposed motions");
         await Press(phone, "Start a poll");
         await GoLive(phone);
 
         await Assertions.Expect(phone.Page.Locator(".stopped")).ToContainTextAsync("“Start a poll” did not go through.");
         await Assertions.Expect(phone.Page.Locator(".posts > li")).ToHaveCountAsync(2);
         await Assertions.Expect(phone.Posts()).ToBeHiddenAsync();
-        await OpenTab(phone, "Posts");
+        await SwitchTo(phone, "posts");
         await Assertions.Expect(Button(phone, "Agree 1")).ToHaveAttributeAsync("aria-pressed", "true");
         await Assertions.Expect(Button(phone, "Quote")).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator("[data-row='2'] :is(.chip, .cited p, .words)"))

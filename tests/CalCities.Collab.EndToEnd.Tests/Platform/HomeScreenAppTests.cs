@@ -50,6 +50,7 @@ public sealed class HomeScreenAppTests(SmallDemo hub, Chromium chromium)
             [new MeetingEvent.Voted(1, SmallCommittee.Members[0], Choice.Yes) { HasBlindReceipt = true }], await committee.News());
         await committee.Do(new MeetingCommand.VoidVote(1, "Read wrongly"));
 
+        await Press(phone, "Agenda and papers");
         await phone.Page.Locator("a[download]", new() { HasText = "Agenda packet" }).First.DispatchEventAsync("click");
         Assert.Equal($"demo-packet-{committee.Meeting}-members.pdf %P", await Share(phone));
     }

@@ -103,6 +103,7 @@ public sealed class KilledTabTests(Chromium chromium)
         await phone.SignIn(SmallCommittee.Clerk, "/help");
         var (meeting, record) = ($"/meetings/{committee.Meeting}", $"/meetings/{committee.Meeting}/record");
         var tab = await Open(phone, meeting);
+        await tab.Locator("#live:not([hidden]) .stage-notes").EvaluateAsync("notes => notes.open = true");
         await tab.Locator("#live:not([hidden])").GetByLabel(Notes).FillAsync("The vice chair led the pledge.");
         await Kill(tab, "the pledge");
 

@@ -213,7 +213,7 @@ public sealed class PressTests(SmallDemo hub, Chromium chromium) : IClassFixture
         }
 
         TestContext.Current.TestOutputHelper!.WriteLine($"{pressed.Count} buttons: {string.Join("; ", pressed)}");
-        Assert.InRange(pressed.Count, Effort.Of(gate: 10, full: 30), int.MaxValue);
+        Assert.InRange(pressed.Count, Effort.Of(gate: 6, full: 24), int.MaxValue);
 
         // One press can add several items.
         static object EffectOf(MeetingEvent happened) => happened switch

@@ -58,8 +58,8 @@ public sealed class SlowHandsTests(SmallDemo hub, Chromium chromium)
         await Assertions.Expect(member.Page.GetByText("You are back.")).ToBeFocusedAsync();
 
         await HoldDown(Button(member, "Yes"));
-        await committee.Do(new MeetingCommand.AddSpeaker("A rancher", ""));
-        await Assertions.Expect(member.Page.Locator("main")).ToContainTextAsync("A rancher");
+        await committee.Do(new MeetingCommand.AddItem(new(ItemKind.Informational, "Ranch roads", null, null, [])));
+        await Assertions.Expect(member.Page.Locator("main")).ToContainTextAsync("Ranch roads");
         await Assertions.Expect(member.Page.GetByText("You are back.")).ToBeVisibleAsync();
         await member.Page.Mouse.UpAsync();
 

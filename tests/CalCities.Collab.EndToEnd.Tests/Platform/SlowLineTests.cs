@@ -89,7 +89,7 @@ public sealed class SlowLineTests(SmallDemo hub, Chromium chromium)
         await using var committee = await Found(hub.Address);
         await committee.Meet(Moment.Speaking);
         await using var chair = await Enter(Chair, $"/meetings/{committee.Meeting}");
-        await Button(chair, "Screens").WaitForAsync();
+        await chair.Page.Locator(".chair-stage[data-ready]").WaitForAsync();
         var finger = await Finger.Over(Button(chair, "Next speaker: A resident"));
 
         await finger.HoldTheLine();

@@ -85,7 +85,7 @@ public sealed class BillsOnAgendaTests(EmailLeague hub) : IAsyncLifetime
         Assert.Matches("Staff: Oppose Members only.*Since the posting, staff recommend: Neutral.*Staff: Watch", await Agenda());
         var posted = (await anyone.Read($"/agendas/{Meeting}")).Says("main")[0];
         Assert.Equal((true, false, false), (Has(posted, "Watch"), Has(posted, "Oppose"), Has(posted, "Analysis")));
-        Assert.Matches("Staff recommend: Neutral.*Analysis 0", (await member.Read($"/threads/{Thread(0)}")).Says("#staff-analysis")[0]);
+        Assert.Matches("Staff recommend: Neutral.*Analysis 0", (await member.Read($"/threads/{Thread(0)}")).Says(".staff-advice")[0]);
 
         async Task<string> Agenda() => (await member.Read($"/meetings/{Meeting}")).Says("ol.agenda")[0];
     }

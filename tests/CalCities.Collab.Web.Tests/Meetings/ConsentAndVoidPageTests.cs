@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
@@ -54,7 +55,7 @@ public sealed class ConsentAndVoidPageTests : PagesOnAHub
         await Submit(page, "form[aria-label='Agree to void vote 1']");
 
         await page.WaitForAssertionAsync(
-            () => Assert.Equal(["Misread"], page.FindComponent<VoteCard>().Instance.Room.Session!.Results.Select(done => done.Voided)),
+            () => Assert.Equal(["Misread"], page.FindComponent<LivePanel>().Instance.Room.Session!.Results.Select(done => done.Voided)),
             Patience);
     }
 

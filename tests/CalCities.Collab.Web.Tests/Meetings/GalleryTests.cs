@@ -34,7 +34,7 @@ public sealed class GalleryTests(WholeHost host) : IClassFixture<WholeHost>
         foreach (var stream in new[] { watched, wall })
         {
             Assert.DoesNotContain("to vote", stream.First, StringComparison.Ordinal);
-            Assert.Contains("Vote 1: adopted", await stream.Next(), StringComparison.Ordinal);
+            Assert.Contains("Adopted", await stream.Next(), StringComparison.Ordinal);
         }
     }
 

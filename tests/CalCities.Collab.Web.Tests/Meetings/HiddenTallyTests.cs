@@ -110,20 +110,30 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         await using Person looksOn = await Person.Open(host, follower), hasNot = await Person.Open(host, ben), voted = await Person.Open(host, ana);
         Person[] people = [looksOn, hasNot, voted];
         foreach (var person in people)   // the last to come is there too; three others have no page open
-            await person.Room.WaitForAssertionAsync(() => Assert.Equal(3, person.Room.Markup.Split("not connected").Length - 1), Patience);
-        var before = await Everything(people);
-        // Parts that are still loading draw a page again by themselves.
-        for (var looks = 0; looks < 10 && await Everything(people) is var now && !now.SequenceEqual(before); looks++)
-            before = now;
+            await person.Room.WaitForStateAsync(() => person.Room.FindComponent<MemberRoom>().Instance.Room.Connected.Count == 2, Patience);
+        var before = await Settled(people);
 
+        // The turnout rises. The pages of those with a seat are drawn again, and nothing else moves.
         await Do(cal, Votes(cal, Choice.Yes));
-        await Do(cal, Votes(cal, Choice.No));
         await Do(chair, Votes(chair, Choice.Yes));
         await Do(chair, new MeetingCommand.MarkSilent(1, dan, Silence.Unreachable));
         await CaughtUp();
         await MemoryLog.Until(() => keeper.View!.Awaited is [var last] && last == ben);   // who presides is told whom to call still
+        foreach (var person in new[] { hasNot, voted })
+            await person.Room.WaitForStateAsync(() => person.Room.Find(".standing").TextContent == "4 of 5 have answered.", Patience);
 
-        foreach (var ((way, told), (_, again)) in before.Zip(await Everything(people)))
+        var withTurnout = await Settled(people);
+        foreach (var ((way, told), (_, again)) in before.Zip(withTurnout).Where(pair => !MayFollowTurnout(pair.First.Way)))
+            Assert.Equal($"{way}: {told}", $"{way}: {again}");
+
+        // Ballots change, and the turnout doesn't.
+        await Do(cal, Votes(cal, Choice.No));
+        await Do(chair, Votes(chair, Choice.No));
+        await Do(chair, Votes(chair, Choice.Yes));
+        await CaughtUp();
+        await MemoryLog.Until(() => keeper.View!.Session!.Votes.HistoryOf(chair).Count == 3);
+
+        foreach (var ((way, told), (_, again)) in withTurnout.Zip(await Everything(people)))
             Assert.Equal($"{way}: {told}", $"{way}: {again}");
 
         await Do(cal, Votes(cal, Choice.Yes));
@@ -134,7 +144,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         {
             await person.Screen.WaitForAssertionAsync(
                 () => Assert.Equal("3–1", person.Screen.Find(".figure").TextContent), Patience);
-            await person.Room.WaitForAssertionAsync(() => Assert.Contains("Adopted: 3 Yes, 1 No", person.Room.Markup, StringComparison.Ordinal), Patience);
+            await person.Room.WaitForAssertionAsync(() => Assert.Equal("3–1", person.Room.Find(".figure").TextContent), Patience);
         }
 
         foreach (var ((way, told), (_, after)) in before.Zip(await Everything(people)))
@@ -195,6 +205,19 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
     {
         step();
         return Task.CompletedTask;
+    }
+
+    /// <summary>The live pages of someone with a seat. Of these, only the room shows the turnout.</summary>
+    private bool MayFollowTurnout(string way) => !way.EndsWith(follower.Value, StringComparison.Ordinal)
+        && (way.StartsWith("the room", StringComparison.Ordinal) || way.StartsWith("Today", StringComparison.Ordinal));
+
+    /// <summary>Parts that are still loading draw a page again by themselves, so this looks until two looks agree.</summary>
+    private static async Task<List<(string Way, string Told)>> Settled(Person[] people)
+    {
+        var told = await Everything(people);
+        for (var looks = 0; looks < 10 && await Everything(people) is var now && !now.SequenceEqual(told); looks++)
+            told = now;
+        return told;
     }
 
     private static async Task<List<(string Way, string Told)>> Everything(Person[] people)

@@ -139,34 +139,36 @@ public sealed class MeetingPagesTests(GrainHost shared) : PagesOnAHub(shared), I
         await Shows(Render<TodayPage>(), ".card.urgent .chip, .card.urgent a", "Vote paused", "Vote: June meeting");
 
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, Own["june"]));
-        await Shows(page, ".room-first > .card:first-of-type h2", "Check in");
-        Assert.Empty(page.FindAll(".vote-now"));
-        await page.InvokeAsync(() => page.Find(".room-first .due .btn.primary").ClickAsync(new()));
-        await Shows(page, ".room-first > [role=status]", "You are checked in.");
+        await Shows(page, ".member-floor > .card.due h2", "Check in");
+        Assert.Empty(page.FindAll(".to-ballot"));
+        await page.InvokeAsync(() => page.Find(".member-floor .due .btn.primary").ClickAsync(new()));
+        await Shows(page, ".member-floor > [role=status]", "You are checked in.");
         JSInterop.VerifyFocusAsyncInvoke();
-        Assert.Equal($"/meetings/{june}#ballot", page.Find(".vote-now").GetAttribute("href"));
+        Assert.Equal($"/meetings/{june}#ballot", page.Find(".to-ballot").GetAttribute("href"));
 
         await Act(member, june, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
-        await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".vote-now")), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".to-ballot")), Patience);
     }
 
     [Fact]
-    public async Task Every_other_page_leads_a_member_to_an_open_vote_until_they_have_voted()
+    public async Task Every_other_page_has_a_strip_for_her_live_meeting_which_calls_her_to_an_open_vote_until_she_has_voted()
     {
         var june = await Debated();
         await SignIn(member);
-        var elsewhere = Render<VoteAlerts>(parameters => parameters.Add(alerts => alerts.Here, "/bills?q=water"));
+        var elsewhere = Render<LiveStrip>(parameters => parameters.Add(strip => strip.Here, "/bills?q=water"));
+        var link = $"a[href='/meetings/{june}']";
+        await Shows(elsewhere, $"{link} .go", "Return");
 
         await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        await Shows(elsewhere, $"a[href='/meetings/{june}#ballot'][data-tab-title='Vote now']", "Vote now June meeting");
+        await Shows(elsewhere, $"a[href='/meetings/{june}#ballot'][data-tab-title='Vote now'] b", "June meeting", "Vote now");
         await Shows(elsewhere, "[aria-live]", "Vote now: June meeting");
-        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, $"/meetings/{june}"));
+        elsewhere.Render(parameters => parameters.Add(strip => strip.Here, $"/meetings/{june}"));
         await Shows(elsewhere, "a");
-        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, $"/meetings/{june}/record"));
-        await Shows(elsewhere, "a", "Vote now June meeting");
+        elsewhere.Render(parameters => parameters.Add(strip => strip.Here, $"/meetings/{june}/record"));
+        await Shows(elsewhere, ".go", "Vote now");
 
         await Act(member, june, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
-        await Shows(elsewhere, "a");
+        await Shows(elsewhere, $"{link} .go", "Return");
     }
 
     [Theory]

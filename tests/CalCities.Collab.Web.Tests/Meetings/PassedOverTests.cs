@@ -32,7 +32,7 @@ public sealed class PassedOverTests : PagesOnAHub
 
         Assert.InRange(rooms.Count, 1, 2);   // its own arrival may draw a page once more
         await vote.Do(vote.Electors[3], new MeetingCommand.StepOut(vote.Electors[3]));
-        await Shows(page, ".state .small:not(.posted)", "Quorum: 3 of 4 present, 3 needed");
+        await Shows(page, ".quorum-words", "Quorum: 3 of 4 present, 3 needed");
 
         Task Counts(string label) =>
             page.WaitForAssertionAsync(() => Assert.Equal(label, page.Find(".standing").TextContent.Split('.')[0]), Patience);
@@ -68,7 +68,7 @@ public sealed class PassedOverTests : PagesOnAHub
         {
             await step();
             var version = (await Hub.Grains.GetGrain<IFactGrain>(GrainId.Create("meeting", vote.Meeting.Value)).GetFact()).Version;
-            await kept.WaitForStateAsync(() => kept.FindComponents<VoteCard>() is [var card] && IsAt(card, version), Patience);
+            await kept.WaitForStateAsync(() => RoomOn(kept)?.View.Version == version, Patience);
             var opened = Open();
             // Either page may be the last to load a part, and a wait looks again only when its own page is drawn.
             await await Task.WhenAny(opened.WaitForAssertionAsync(AreAlike, Patience), kept.WaitForAssertionAsync(AreAlike, Patience));
@@ -78,7 +78,9 @@ public sealed class PassedOverTests : PagesOnAHub
 
         IRenderedComponent<MeetingPage> Open() => Render<MeetingPage>(p => p.Add(x => x.Id, vote.Meeting.Value));
 
-        static bool IsAt(IRenderedComponent<VoteCard> card, long version) => card.Instance.Room.View.Version == version;
+        static Room? RoomOn(IRenderedComponent<MeetingPage> page) =>
+            page.FindComponents<MemberRoom>().Select(room => room.Instance.Room)
+                .Concat(page.FindComponents<Floor.Chairing.ChairStage>().Select(stage => stage.Instance.Room)).FirstOrDefault();
 
         // What is said to a screen reader tells of changes, so a new page says less.
         static string Text(IRenderedComponent<MeetingPage> page) => string.Join('\n', page.FindAll(".room > :not(.vh)").Select(Words));

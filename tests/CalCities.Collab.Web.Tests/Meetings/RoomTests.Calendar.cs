@@ -42,7 +42,7 @@ public sealed partial class RoomTests
         var byItself = RoomOf(Do(finished, Chair, new MeetingCommand.CallItem(2)), Chair);
 
         Assert.Contains("Routine 3", Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(pulled, Ben))).Find("h2").TextContent);
-        Assert.Equal("On it: Routine 3", Words(CardOf(open, Ben).Find(".covers")));
+        Assert.Equal("On it: Routine 3", Words(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(open, Ben))).Find(".covers")));
         Assert.Equal((2, null), (byItself.Item!.Item, byItself.CurrentResult));
         Assert.False(byItself.Session!.Business.Up!.IsCommentHeard);
     }

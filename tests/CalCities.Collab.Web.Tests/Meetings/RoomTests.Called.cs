@@ -24,7 +24,7 @@ public sealed partial class RoomTests
             {
                 RoomOf(Debated(TallyPolicy.Live), Ana), RoomOf(open, Ana), RoomOf(voted, Ana), RoomOf(voted, Ben), RoomOf(away, Ana),
                 RoomOf(Do(voted, Ana, new MeetingCommand.StepOut(Ana.Member)), Ana), RoomOf(consent, Ana), RoomOf(open, Clerk),
-            }.Select(VoteCall.For),
+            }.Select(MemberCall.For),
             StringComparer.Ordinal);
     }
 

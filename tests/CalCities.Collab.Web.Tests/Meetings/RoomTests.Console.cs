@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Chairing;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
@@ -192,7 +193,7 @@ public sealed partial class RoomTests
     public void A_result_is_shown_until_its_item_is_finished()
     {
         var closed = Closed(Debated(TallyPolicy.Live), Choice.Yes, Choice.Yes, Choice.Yes);
-        string Card(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
+        string Card(FakeMeeting meeting) => Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
 
         Assert.Contains("3 yes, 0 no, 0 abstaining", Card(closed), StringComparison.Ordinal);
         Assert.DoesNotContain("Adopted", Card(Do(closed, Chair, new FinishItem())), StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Floor.RollTaking;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Preparing.Agenda;
@@ -40,7 +41,7 @@ public sealed partial class RoomTests
 
         var sits = Do(recused, Deputy, new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false));
         Assert.Equal("Your vote isn’t recorded yet.",
-            Words(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(sits, Deputy))).Find(".receipt")));
+            Words(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(sits, Deputy))).Find(".receipt")));
         var place = Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(sits, Ana)));
         Assert.Equal("You are recused from this item, and Deputy, Arcata has your seat for it. When the item has ended, check in again.", Words(place.Find("p")));
         Assert.Empty(place.FindAll("button"));
@@ -157,8 +158,8 @@ public sealed partial class RoomTests
         var entered = Do(Do(Called, Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "to write")) { SecondedBy = Ben.Member }), Clerk, new MeetingCommand.AskToSpeak(Ana.Member, Side.For));
         Assert.Equal("Basic motion by Mayor, Arcata (entered by the clerk) · seconded by Mayor, Biggs (entered by the clerk)",
             Words(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".motion .small")));
-        Assert.Equal("Mayor, Arcata (entered by the clerk) For",
-            Words(Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find("ol li")));
+        Assert.Equal("Next to speak · For Mayor, Arcata (entered by the clerk)",
+            Words(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".notes-row li")));
     }
 
     [Fact]

@@ -43,11 +43,13 @@ public sealed partial class RoomTests
 
         await Told(() => page.Drawn == 1);
         Assert.Equal(outcome.Version, page.Watch.Version);
-        // Another's is not, nor does it move the version, by which ballots could be counted.
+        // Another's moves the turnout. When he changes it, neither her page nor its version moves, by which ballots could be counted.
         var presides = await Page(log.Join("chair", new Seat(Eq, Role.Chair)));
-        Happens(cast, Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1));
-        await Told(() => presides.Drawn == 1);
-        Assert.Equal((1, outcome.Version), (page.Drawn, page.Watch.Version));
+        var both = Happens(cast, Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1));
+        await Told(() => presides.Drawn == 1 && page.Drawn == 2);
+        Happens(both, Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1));
+        await Told(() => presides.Drawn == 2);
+        Assert.Equal((2, outcome.Version + 1), (page.Drawn, page.Watch.Version));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Motions;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Record;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
@@ -138,7 +139,7 @@ public sealed partial class RoomTests : IClassFixture<EmptyDatabase>
         await first;
 
         Assert.Equal(new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: false), Assert.Single(sent).Command);
-        var demand = Button(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana))), "Demand a roll call");
+        var demand = Button(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(open, Ana))), "Demand a roll call");
         Assert.Equal(new MeetingCommand.Object(1, Ana.Member), Live.Presses.Pressing.CommandOf(demand));
     }
 

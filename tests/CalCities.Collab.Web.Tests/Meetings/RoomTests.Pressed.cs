@@ -2,6 +2,7 @@ using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live.Presses;
 using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Preparing.Agenda;
 using CalCities.Collab.Meetings.Record;
@@ -18,7 +19,7 @@ public sealed partial class RoomTests
     public void A_ballot_has_a_receipt_only_once_it_is_recorded_and_a_refused_one_says_why_until_the_next_vote()
     {
         var open = VoteOpen(TallyPolicy.Live);
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
 
         missed.RecordOutcome(Pressing.CommandOf(card.Find(".ballots .red"))!, MeetingRefusals.NoSuchVote, View(open));
         var kept = MissedNote(open);
@@ -65,7 +66,7 @@ public sealed partial class RoomTests
     [Fact]
     public async Task A_ballot_whose_wording_changed_on_the_page_is_held_until_the_new_words_are_read()
     {
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ben)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ben)));
         var voided = Do(VoteOpen(TallyPolicy.Live), Chair, new MeetingCommand.VoidVote(1, "Read wrongly"));
         var reworded = Do(voided, Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor")));
         var changed = Do(reworded, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
@@ -77,7 +78,7 @@ public sealed partial class RoomTests
 
         await Button(card, "I have read the new wording").ClickAsync(new());
         Assert.Equal(new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2), Pressing.CommandOf(card.Find(".green")));
-        Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));
+        Assert.Empty(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));
     }
 
     [Fact]
@@ -85,7 +86,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(asked, Ana)));
         await Button(card, "I need more time").ClickAsync(new());
         Assert.Single(card.FindAll("[role=alert]"));
 
@@ -98,7 +99,7 @@ public sealed partial class RoomTests
     public void Who_is_away_while_a_vote_is_open_is_told_what_to_press_first()
     {
         var open = VoteOpen(TallyPolicy.Live);
-        string Ballot(MeetingCommand command) => Words(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, command), Ana))).Find("#ballot"));
+        string Ballot(MeetingCommand command) => Words(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, command), Ana))).Find("#ballot"));
         Assert.Equal("Press “I am back” above to vote.", Ballot(new MeetingCommand.StepOut(Ana.Member)));
         Assert.Equal("Check in above to vote.", Ballot(new MeetingCommand.Leave(Ana.Member)));
     }
@@ -115,8 +116,9 @@ public sealed partial class RoomTests
         Assert.Equal("Basic motion by Mayor, Arcata: “to write”.", spoken.Sentence);
         Assert.Equal(spoken, Spoken.After(spoken, RoomOf(moved, Ben)));
         Assert.Equal("Seconded.", Spoken.After(spoken, RoomOf(seconded, Ben)).Sentence);
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ben)));
-        Assert.Equal("“to write”", Words(card.Find($"#{card.Find("#ballot").GetAttribute("aria-describedby")}")));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(open, Ben)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(open, Ben)));
+        Assert.Equal("to write", Words(floor.Find($"#{card.Find("#ballot").GetAttribute("aria-describedby")}")));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Bunit;
 using CalCities.Collab.Design.Seats;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Floor.RollTaking;
 using CalCities.Collab.Meetings.Preparing.Agenda;
 using CalCities.Collab.Meetings.Record;
@@ -102,7 +103,7 @@ public sealed partial class RoomTests
         var meeting = RollCall(TallyPolicy.AfterOwnVote, people);
         var view = View(meeting);
         var hidden = Render<OfTheTally>(p => p.Add(c => c.Room, Sees(view, people[19])));
-        var markup = Plain(hidden.Markup);
+        var markup = WithoutChart();
 
         foreach (var voter in people.Take(8))
         {
@@ -113,7 +114,10 @@ public sealed partial class RoomTests
             hidden.Render(p => p.Add(c => c.Room, Sees(view, people[19])));
         }
 
-        Assert.Equal(markup, Plain(hidden.Markup));
+        Assert.Equal(markup, WithoutChart());
+        Assert.Equal("8 answered 12 to vote", Words(hidden.Find(".key")));
+
+        string WithoutChart() => string.Concat(hidden.FindAll(".lead, #ballot, section.card").Select(part => Plain(part.OuterHtml)));
     }
 
     [Theory]
@@ -202,9 +206,9 @@ public sealed partial class RoomTests
         }
     }
 
-    private sealed class OfTheTally() : SomeCards(typeof(VoteCard), typeof(RollCard), typeof(RecordCard));
+    private sealed class OfTheTally() : SomeCards(typeof(LivePanel), typeof(RollCard), typeof(RecordCard));
 
     private sealed class BesideTheTally() : SomeCards(
         typeof(MeetingState), typeof(AgendaCard), typeof(Whereabouts), typeof(MyPlace), typeof(MeetingNews), typeof(MemberBar),
-        typeof(FloorCard), typeof(SpeakersCard), typeof(ResultCards));
+        typeof(FloorCard), typeof(RoomHeader), typeof(RoomLinks), typeof(ResultCards));
 }

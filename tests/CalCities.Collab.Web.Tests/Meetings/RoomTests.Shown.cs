@@ -5,6 +5,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Motions;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Floor.Watching;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
@@ -78,7 +79,7 @@ public sealed partial class RoomTests
     public void An_objection_that_comes_too_late_is_told_even_when_the_next_vote_is_open()
     {
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
-        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]");
+        var pressed = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]");
 
         missed.RecordOutcome(Live.Presses.Pressing.CommandOf(pressed)!, MeetingRefusals.NoSuchVote, View(asked));
         var adopted = Do(asked.At(By.Start.AddHours(1)), Chair, new MeetingCommand.CloseVote(1));
@@ -87,7 +88,7 @@ public sealed partial class RoomTests
         var kept = MissedNote(next);
 
         Assert.StartsWith("Your objection came too late", kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(adopted, Ana)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(adopted, Ana)));
         Assert.Equal("Adopted without objection", Words(card.Find(".outcome")));
     }
 
@@ -119,7 +120,7 @@ public sealed partial class RoomTests
         Assert.All(paused.Select(meeting => RoomOf(meeting, Ana)), room =>
         {
             Assert.False(room.OwesBallot);
-            Assert.Equal("vote paused", Words(Render<FloorCard>(p => p.Add(c => c.Room, room)).Find(".motion .chip")));
+            Assert.Equal("Vote paused", Words(Render<LivePanel>(p => p.Add(c => c.Room, room)).Find(".headline")));
             Assert.Equal("Please wait.", Words(Render<WallTally>(p => p.Add(c => c.Room, room).Add(c => c.Result, null)).Find(".call")));
         });
     }

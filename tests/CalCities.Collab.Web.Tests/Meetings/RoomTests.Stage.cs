@@ -4,9 +4,7 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Actions;
 using CalCities.Collab.Meetings.Floor.Chairing;
-using CalCities.Collab.Meetings.Preparing.Debates;
 using CalCities.Collab.Meetings.Record;
-using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
@@ -146,30 +144,6 @@ public sealed partial class RoomTests
         Assert.Same(floor, model.RoomIgnoringBallots);
         Assert.True(model.Show(View(Do(open, Ben, new StepOut(Ben.Member))), sources, [], By.Start));
         Assert.Same(model.Room, model.RoomIgnoringBallots);
-    }
-
-    [Fact]
-    public void Where_a_discussion_stood_is_told_only_to_its_readers()
-    {
-        var debate = new AgendaDebate(new("trees"), 1, Eq, "Environmental Quality", Readers.GroupOnly, null, ToWrite.Words, null);
-        AgendaDebates debates = new([debate with { Stances = "4 for, 3 against" }]);
-
-        Assert.Equal("4 for, 3 against", debates.For(Ana.Profile).All[0].Stances);
-        Assert.Null(debates.For(Guest.Profile).All[0].Stances);
-    }
-
-    [Fact]
-    public void The_floor_counts_the_stances_only_of_the_items_own_discussion_and_none_once_someone_is_recused()
-    {
-        var debate = new AgendaDebate(new("trees"), 1, Eq, "Environmental Quality", Readers.GroupOnly, null, ToWrite.Words, null);
-        AgendaDebates debates = new([debate with { Thread = new("side"), Stances = "9 oppose" }, debate with { Stances = "2 support" }]);
-        var called = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new CallItem(1))
-            .Given(new MeetingEvent.DiscussionSet(1, debate.Thread));
-
-        Assert.Equal("2 support", Stances(View(called)));
-        Assert.Null(Stances(View(Do(called, Ana, new Recuse(Ana.Member, 1, "I own a nursery")))));
-
-        string? Stances(MeetingView view) => debates.StancesOn(view.Plan!, view.Session!, view.Plan!.Items[0]);
     }
 
     private Task Tap(Room room, string label) => actions.Tap(room, Assert.Single(NameTaps.Tiles(room), tile => tile.Label == label));

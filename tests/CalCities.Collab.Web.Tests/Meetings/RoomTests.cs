@@ -5,6 +5,7 @@ using CalCities.Collab.Meetings.Floor;
 using CalCities.Collab.Meetings.Floor.Actions;
 using CalCities.Collab.Meetings.Floor.Chairing;
 using CalCities.Collab.Meetings.Floor.Motions;
+using CalCities.Collab.Meetings.Floor.Panels;
 using CalCities.Collab.Meetings.Floor.RollTaking;
 using CalCities.Collab.Meetings.Preparing;
 using CalCities.Collab.Meetings.Record;
@@ -36,21 +37,21 @@ public sealed partial class RoomTests : BunitContext
     private Scene? pressedOn;
 
     [Fact]
-    public void A_tally_that_the_bodys_rule_holds_back_shows_nothing_of_others_anywhere()
+    public void A_tally_that_the_bodys_rule_holds_back_shows_nothing_of_others_but_the_turnout()
     {
         var voted = Do(Do(VoteOpen(TallyPolicy.AfterClose), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Chair, new MeetingCommand.MarkSilent(1, Ben.Member, Silence.Unreachable));
         var room = RoomOf(voted, Ben);
 
-        var vote = Render<VoteCard>(p => p.Add(c => c.Room, room));
+        var vote = Render<LivePanel>(p => p.Add(c => c.Room, room));
         var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
-        Assert.Empty(vote.FindAll(".seat-chart"));
+        Assert.Equal("2 of 3 have answered.", Words(vote.Find(".standing")));
+        Assert.Empty(vote.FindAll(".seat-chart [href$=no]"));
         Assert.Contains("The tally appears after the chair closes the vote.", vote.Markup, StringComparison.Ordinal);
-        Assert.DoesNotContain(" to vote", vote.Markup, StringComparison.Ordinal);
         Assert.Equal(["Seat", "Status"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
         Assert.Equal("Vote 1 is open. Roll call.", Spoken.After(null, room).Sentence);
-        Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ana)))), StringComparer.Ordinal);
-        Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".arc [href$=no]"));
+        Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(voted, Ana)))), StringComparer.Ordinal);
+        Assert.NotEmpty(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".arc [href$=no]"));
     }
 
     [Fact]
@@ -84,7 +85,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.Equal("The motion fails.", results.Find(".result p b").TextContent);
         Assert.Equal($"Your vote: Yes, in place of No, entered by the clerk. Receipt {receipt}: the same code is on the roll.", Words(results.Find(".own")));
         Assert.Equal($"Mayor, Arcata Yes, in place of No, entered by the clerk {receipt}", string.Join(' ', results.Find("tr.mine").Children.Select(Words)));
-        Assert.Contains("The motion fails.", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).Markup, StringComparison.Ordinal);
+        Assert.Contains("The motion fails.", Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +96,7 @@ public sealed partial class RoomTests : BunitContext
         (Actor.Person By, Choice Choice)[] ballots = [(Ana, Choice.Yes), (Ben, Choice.No), (Chair, Choice.No), (Ben, Choice.Yes)];
         var voted = ballots.Aggregate(open, (now, ballot) => Do(now, ballot.By, new MeetingCommand.Cast(1, ballot.By.Member, ballot.Choice, 1)));
         Assert.Equal("2 yes, 0 no, 0 abstaining, 0 to vote. 2 yes needed if all vote.",
-            Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).Find(".standing").TextContent);
+            Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).Find(".standing").TextContent);
         Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).FindAll("td"), cell => Words(cell) == "No, not counted: no tie");
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
@@ -108,7 +109,7 @@ public sealed partial class RoomTests : BunitContext
     public void Who_presides_and_only_breaks_ties_is_told_so_but_not_on_a_finding_that_waits_for_their_vote()
     {
         var late = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben], chairBreaksTies: true), Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Water", null, null, [])));
-        string Card(int item, MotionKind kind) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(Do(Do(Do(late, Chair, new MeetingCommand.CallItem(item)), Ana, new MeetingCommand.MakeMotion(Ana.Member, kind, new(null, "", "to write"))),
+        string Card(int item, MotionKind kind) => Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(Do(Do(Do(Do(late, Chair, new MeetingCommand.CallItem(item)), Ana, new MeetingCommand.MakeMotion(Ana.Member, kind, new(null, "", "to write"))),
             Ben, new MeetingCommand.SecondMotion(1, Ben.Member)), Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), Chair))).Markup;
         Assert.Contains("you vote only to break a tie", Card(1, MotionKind.Main), StringComparison.Ordinal);
         Assert.DoesNotContain("you vote only to break a tie", Card(2, MotionKind.OffAgenda), StringComparison.Ordinal);
@@ -157,7 +158,7 @@ public sealed partial class RoomTests : BunitContext
         sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, entry), Chair)));
         Assert.Equal("Biggs No, your entry", RowsOf(sheet)[1]);
 
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
         Assert.Empty(card.FindAll(".ballots"));
         Assert.Contains("Taken on paper (", card.Find("#ballot").TextContent, StringComparison.Ordinal);
     }
@@ -167,7 +168,7 @@ public sealed partial class RoomTests : BunitContext
     {
         var amended = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Amend, new(null, "", "to write twice"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         var voted = new[] { Chair, Ana, Ben }.Aggregate(Do(amended, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)));
-        var vote = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
+        var vote = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
         var chair = Bar(voted);
         answer.SetResult(new Outcome.Recorded(40, 40));
         var close = Button(chair, "Close the vote");
@@ -220,7 +221,7 @@ public sealed partial class RoomTests : BunitContext
     public void Asked_for_unanimous_consent_one_is_told_when_too_few_are_there_for_it()
     {
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent) { Needs = Threshold.TwoThirds with { Base = VoteBase.Membership, Share = Fraction.All } });
-        string Card(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
+        string Card(FakeMeeting meeting) => Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
         Assert.Contains("It is adopted unless someone objects.", Card(asked), StringComparison.Ordinal);
         Assert.Contains("Too few are present to adopt it, even if nobody objects.", Card(Do(asked, Ben, new MeetingCommand.Leave(Ben.Member))), StringComparison.Ordinal);
     }
@@ -230,7 +231,7 @@ public sealed partial class RoomTests : BunitContext
     {
         FakeMeeting Voted(FakeMeeting meeting, int motion, int vote) => Do(new[] { Chair, Ana, Ben }.Aggregate(Do(meeting, Chair, new MeetingCommand.OpenVote(motion, VoteMethod.RollCall)),
             (now, person) => Do(now, person, new MeetingCommand.Cast(vote, person.Member, Choice.Yes, 1))), Chair, new MeetingCommand.CloseVote(vote));
-        string List(FakeMeeting meeting) => Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Markup;
+        string List(FakeMeeting meeting) => Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Markup;
         var moved = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.LimitDebate, new(null, "", "One minute each"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         var limited = Voted(moved, 2, 1);
         Assert.Contains("The body limited debate on this motion: “One minute each”. Set the speaking time to match.", List(limited), StringComparison.Ordinal);
@@ -242,7 +243,7 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ben)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(asked, Ben)));
         Assert.Equal(View(asked).Session!.Vote!.Opened.AddSeconds(5).ToString("O"), card.Find("count-down").GetAttribute("until"));
         await Button(card, "I need more time").ClickAsync(new());
         Assert.Equal([new MeetingCommand.AskMoreTime(1, Ben.Member)], sent.Select(one => one.Command));
@@ -261,11 +262,11 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var open = VoteOpen(TallyPolicy.Live);
-        Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ben))).FindAll("count-down"));
+        Assert.Empty(Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(open, Ben))).FindAll("count-down"));
         await Take(RoomOf(open, Chair), "Remind members to vote in 3 minutes");
         Assert.Equal([new MeetingCommand.RemindIn(1, 180)], sent.Select(one => one.Command));
 
-        var clock = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, new MeetingCommand.RemindIn(1, 180)), Ben))).Find("count-down");
+        var clock = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, new MeetingCommand.RemindIn(1, 180)), Ben))).Find("count-down");
         Assert.Equal("The roll call is still open: please vote", clock.GetAttribute("end"));
     }
 
@@ -274,11 +275,11 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var speaking = Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Chair, new MeetingCommand.Recognise(1, 120));
-        var card = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
         Assert.Equal((View(speaking).Session!.Speakers.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
-        await Button(card, "+1 minute").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.ExtendTime(60), sent[^1].Command);
+        await Button(card, "Done speaking").ClickAsync(new());
+        Assert.Equal(new MeetingCommand.EndSpeech(), sent[^1].Command);
 
         var ended = Do(Do(speaking, Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")), Chair, new MeetingCommand.Recognise(2, 60));
         var over = Do(ended, Chair, new MeetingCommand.EndSpeech());
@@ -327,12 +328,12 @@ public sealed partial class RoomTests : BunitContext
     [Fact]
     public void The_ballot_says_what_Yes_and_No_do_without_repeating_the_motion()
     {
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
+        var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
 
-        Assert.Equal("Yes: The committee adopts this motion. No: the motion fails.", Words(card.Find(".effects")));
+        Assert.Equal("Yes: The committee adopts this motion. No: The motion fails.", Words(card.Find(".effects")));
     }
 
-    private static IEnumerable<string> Ballots(IRenderedComponent<VoteCard> card) =>
+    private static IEnumerable<string> Ballots(IRenderedComponent<LivePanel> card) =>
         card.FindAll(".ballots .btn").Select(button => $"{button.ChildNodes.OfType<IText>().Single().TextContent} {button.GetAttribute("aria-pressed")}");
 
     private static string Words(IElement element) => string.Join(' ', element.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

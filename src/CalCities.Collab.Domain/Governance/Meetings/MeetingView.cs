@@ -28,6 +28,12 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>The version of the last event that changed more than the open vote's tally.</summary>
     public long LastNonTallyVersion { get; private init; }
 
+    /// <summary>The version at which the turnout of a hidden tally last changed.</summary>
+    public long LastTurnoutVersion { get; private init; }
+
+    /// <summary>Set while a roll call's tally is hidden, for those who have a seat or keep the roll.</summary>
+    public VoteTurnout? Turnout { get; internal init; }
+
     /// <summary>The version at which the last vote was opened.</summary>
     public long Opened { get; private init; }
 
@@ -99,6 +105,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>When an item was first called; null if it was not, as on a consent calendar.</summary>
     public DateTimeOffset? CalledAt(int item) => Proceedings.Find(step => (step.Event as MeetingEvent.ItemCalled)?.Item == item)?.At;
 
+    /// <summary>When a vote was closed. Null while it is open, and if it was voided before its close.</summary>
+    public DateTimeOffset? ClosedAt(int vote) => Proceedings.FindLast(step => (step.Event as MeetingEvent.VoteClosed)?.Vote == vote)?.At;
+
     /// <summary>A sentence for each correction that changed this vote.</summary>
     public IEnumerable<string> CorrectionsOf(int vote)
     {
@@ -155,6 +164,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
             StoredMinutes = state.ItsPlan.Minutes.AreFinal ? (step.Event as MeetingEvent.MinutesStored)?.Document ?? StoredMinutes : null,
             Earlier = EarlierAfter(step.Event),
             LastNonTallyVersion = isTally ? LastNonTallyVersion : step.Version,
+            LastTurnoutVersion = VoteTurnout.CountAnswers(state) == VoteTurnout.CountAnswers(State) ? LastTurnoutVersion : step.Version,
             Opened = step.Event is MeetingEvent.VoteOpened ? step.Version : Opened,
             Ballots = BallotsFold.After(this, (state as Meeting.Sitting)?.Session.Vote, step),
         };

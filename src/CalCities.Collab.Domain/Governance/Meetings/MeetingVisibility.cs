@@ -67,13 +67,19 @@ public sealed class MeetingVisibility : IActorVisibility<MeetingView, MeetingEve
 
     public static long ApiVersionLimit(Viewer viewer, MeetingView view) => MaySeeTally(viewer, view) ? long.MaxValue : view.Opened;
 
-    /// <summary>Under a hidden tally, only her own ballot redraws her page. Every ballot redraws the chair's and the clerk's.</summary>
+    /// <summary>
+    /// Under a hidden tally, only her own ballot and a change of the turnout redraw a member's page. Every ballot redraws the chair's and
+    /// the clerk's, and none that of someone without a seat.
+    /// </summary>
     public static long PageVersion(Viewer viewer, MeetingView view, long version)
     {
         if (MaySeeTally(viewer, view) || SeesWhomToCall(viewer, view))
             return version;
-        var own = view.Session!.Vote is { } open && SeatOf(viewer, view) is { } seat ? view.BallotOf(open.Vote, seat.Holder) : null;
-        return Math.Max(view.LastNonTallyVersion, own?.Version ?? 0);
+        if (SeatOf(viewer, view) is not { } seat)
+            return view.LastNonTallyVersion;
+
+        var ownVersion = view.BallotOf(view.Session!.Vote!.Vote, seat.Holder)?.Version ?? 0;
+        return Math.Max(view.LastNonTallyVersion, Math.Max(view.LastTurnoutVersion, ownVersion));
     }
 
     /// <summary>The open vote, if the body's rule hides its tally.</summary>

@@ -151,9 +151,6 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
     /// <summary>The meetings that are under way, from the opening of the roll.</summary>
     public Task<MeetingList> Live(CancellationToken cancel = default) => List("where stage between 1 and 3", "", cancel);
 
-    /// <summary>The meetings in which a vote is open.</summary>
-    public Task<MeetingList> Voting(CancellationToken cancel = default) => List("where voting = 1", "", cancel);
-
     /// <summary>The meetings whose minutes were approved as corrected, and are not final yet.</summary>
     public Task<MeetingList> AwaitingCorrections(CancellationToken cancel = default) => List("where awaits_corrections = 1", "", cancel);
 

@@ -18,9 +18,6 @@ public sealed record PostLine(PostId Id, int Number, string By, string Words)
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct StanceMove(Stance From, Stance To, int People);
 
-/// <summary>The post that a side agrees with most. Without a side, at least half of every side agree with it.</summary>
-public sealed record BestPoint(Stance Side, PostLine Post);
-
 /// <summary>An open question, how many others would like to know, and how many replies might be its answer.</summary>
 public sealed record QuestionLine(PostLine Post, int Others, int Replies);
 
@@ -29,7 +26,7 @@ public sealed record QuestionLine(PostLine Post, int Others, int Replies);
 /// has not changed stays the same array, so a page can pass over it.
 /// </summary>
 internal sealed record SharedOverview(
-    StanceTally Stances, ImmutableArray<StanceMove> Moves, ImmutableArray<BestPoint> Points,
+    StanceTally Stances, ImmutableArray<StanceMove> Moves,
     ImmutableArray<QuestionLine> Questions, int OpenQuestions, int AnsweredQuestions)
 {
     /// <summary>The filter "Questions" has all of them.</summary>
@@ -43,15 +40,12 @@ internal sealed record SharedOverview(
     private static SharedOverview Make(ThreadView view, SharedOverview? before)
     {
         var questions = Threads.OpenQuestions.Of(view);
-        var shared = CommonGround.Of(view).Points.Take(1).Select(point => (Side: Stance.None, point.Post));
-        var points = shared.Concat(LeadingPosts.Of(view)).DistinctBy(point => point.Post.Id).OrderBy(point => point.Side == Stance.None);
         var moves = view.Stances.Values.Where(held => held.First != held.Stance).CountBy(held => (held.First, held.Stance))
             .Select(move => new StanceMove(move.Key.First, move.Key.Stance, move.Value))
             .OrderByDescending(move => move.People).ThenBy(move => move.From).ThenBy(move => move.To);
         return new(
             StanceTally.Of(view),
             Reuse(before?.Moves, moves),
-            Reuse(before?.Points, points.Select(point => new BestPoint(point.Side, PostLine.Of(point.Post)))),
             Reuse(before?.Questions, Lines(view, [.. questions.Open.Take(MaxQuestions)])),
             questions.Open.Length,
             questions.Answered);

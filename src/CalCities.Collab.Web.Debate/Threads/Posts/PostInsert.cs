@@ -3,6 +3,7 @@ using CalCities.Collab.Threads.Asking;
 namespace CalCities.Collab.Threads.Posts;
 
 /// <summary>Something that happened between two posts: a motion or poll began, a repair was made, or a body voted.</summary>
+/// <param name="Address">Empty for a line that leads nowhere.</param>
 public sealed record PostInsert(DateTimeOffset At, string Text, string Address)
 {
     /// <summary>Set where a <see cref="QuestionCard"/> stands in its place.</summary>
@@ -15,12 +16,16 @@ public sealed record PostInsert(DateTimeOffset At, string Text, string Address)
                     where placed.After is not null
                     let card = new PostInsert(placed.At, "", placed.Question.AddressIn(view.Id)) { Card = placed.Question }
                     select (After: placed.After!.Value, Insert: card);
-        var lines = from line in AcceptedChanges(view).Concat(view.BillAndGroupChanges.Select(Repair)).Concat(results)
-                    let post = view.Posts.FindLast(post => post.At <= line.At)
-                    where post is not null
-                    select (After: post.Id, Insert: line);
+        var lines = Place(view, AcceptedChanges(view).Concat(view.BillAndGroupChanges.Select(Repair)).Concat(results));
         return cards.Concat(lines).OrderBy(placed => placed.Insert.At);
     }
+
+    /// <summary>Puts each line after the last post before it. A line that is older than the first post is left out.</summary>
+    internal static IEnumerable<(PostId After, PostInsert Insert)> Place(ThreadView view, IEnumerable<PostInsert> lines) =>
+        from line in lines
+        let post = view.Posts.FindLast(post => post.At <= line.At)
+        where post is not null
+        select (post.Id, line);
 
     private static IEnumerable<PostInsert> AcceptedChanges(ThreadView view) =>
         from proposal in view.Proposals

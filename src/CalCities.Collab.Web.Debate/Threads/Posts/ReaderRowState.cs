@@ -16,8 +16,6 @@ public sealed record ReaderRowState(MemberId Me, RowRights Rights, PostId? First
     /// <summary>Why presses were refused, by the id on the page of their post, motion or poll.</summary>
     public ImmutableDictionary<string, Refusal> Refusals { get; init; } = [];
 
-    public bool GivesFloor { get; init; }
-
     /// <summary>The number of the first question whose answer the reader may mark.</summary>
     private int? FirstQuestion { get; init; }
 
@@ -51,7 +49,6 @@ public sealed record ReaderRowState(MemberId Me, RowRights Rights, PostId? First
     public RowLook LookOf(SharedPost shared) => new(Rights, Opened.GetValueOrDefault(shared.Post.Id))
     {
         IsMine = shared.Post.Author == Me,
-        MayGiveFloor = GivesFloor && shared.Post.Author != Me && shared.Post.By.Duty is not (Duty.Staff or Duty.Clerk),
         Agrees = shared.Agrees(Me),
         AgreedBeforeEdit = shared.AgreedBeforeEdit(Me),
         IsFirstUnread = shared.Post.Id == FirstUnread,
@@ -95,8 +92,6 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
     public bool FollowsQuestion { get; init; }
     public bool MayUnmark { get; init; }
     public bool MayReopen { get; init; }
-
-    public bool MayGiveFloor { get; init; }
 }
 
 /// <summary>What a reader has opened in a row: its earlier texts, the names of those who agree, and its replies.</summary>

@@ -26,5 +26,4 @@ internal enum RowAction
     Hide,
     ChooseQuestion,
     Propose,
-    GiveFloor,
 }

@@ -9,7 +9,7 @@ internal static class ActionTable
 
     public static MeetingAction Other { get; } = new("Other actions") { Lists = All };
 
-    public static MeetingAction Speak { get; } = new("Speak") { Lists = SpeakerActions.Own };
+    public static MeetingAction Speak { get; } = new("Ask to speak") { Lists = SpeakerActions.Own };
 
     public static MeetingAction MakeMotion { get; } = new("Move") { Lists = MotionActions.Of };
 

@@ -30,6 +30,8 @@ internal static class ItemActions
 
     public static MeetingAction Agenda { get; } = new("Agenda and papers") { Panel = Panel.Agenda, Keywords = "packet private note" };
 
+    public static MeetingAction WholeMotion { get; } = new("Read the whole motion") { Panel = Panel.Floor };
+
     public static MeetingAction Finish(Room room) =>
         ActionTable.OfChair(room, Act.FinishItem, "Finish the item", new MeetingCommand.FinishItem { Item = room.Session!.Item });
 
@@ -127,7 +129,7 @@ internal static class ItemActions
         }
     }
 
-    private static MeetingAction ChangeAgenda(Room room) => new("Change the agenda")
+    public static MeetingAction ChangeAgenda(Room room) => new("Change the agenda")
     {
         Panel = Panel.ChangeAgenda,
         Keywords = room.Session!.Phase == Phase.RollOpen ? "add item post place cancel apply changed rules" : "add item table place",

@@ -64,6 +64,7 @@ public enum Panel
     CheckInSeveral,
     InformalRules,
     SpeakingTimes,
+    Floor,
     Agenda,
     ChangeAgenda,
     Roll,

@@ -69,9 +69,22 @@ internal static class MotionActions
         var all = kind == MotionKind.Main
             ? ReadyWords.Of(room.Debates.WithAdvice(room.Plan), session, waiting)
             : ReadyWords.Substitutes(room.Plan, session, waiting);
-        return all.DistinctBy(ready => ready.Words).Select(ready =>
+        return all.Concat(ProposedInDiscussion(room, kind)).DistinctBy(ready => ready.Words).Select(ready =>
             new MeetingAction(ready.Name, motion with { Words = ready.Words })
             { Panel = IsInDoubt(room, ready.Words) ? Panel.Motion : null });
+    }
+
+    /// <summary>The motions that the item's discussion has proposed, whether or not they were sent to the agenda.</summary>
+    public static IEnumerable<ReadyMotion> ProposedInDiscussion(Room room, MotionKind kind)
+    {
+        if (room.Discussion is not { } discussion)
+            return [];
+
+        var proposed = discussion.Proposals.Where(discussion.IsShown).Select(proposal => proposal.Words).ToList();
+        var ready = kind == MotionKind.Main
+            ? ReadyWords.Of(room.Plan, room.Session!, proposed)
+            : ReadyWords.Substitutes(room.Plan, room.Session!, proposed);
+        return ready.Where(motion => motion.IsProposed && proposed.Contains(motion.Words));
     }
 
     /// <summary>These words can't be moved with one press, since their mover has to be asked about their position.</summary>

@@ -9,6 +9,8 @@ internal static class SeatActions
 {
     public static MeetingAction Several { get; } = new("Check in several") { Panel = Panel.CheckInSeveral, Keywords = "everyone all" };
 
+    public static MeetingAction WholeRoll { get; } = new("Who is here") { Panel = Panel.Roll, Keywords = "whole roll division connected" };
+
     public static IEnumerable<MeetingAction> Of(Room room)
     {
         if (room.Role.CanKeepRoll)
@@ -22,7 +24,7 @@ internal static class SeatActions
         }
 
         if (room.Role.HasStage)
-            yield return new("See the whole roll") { Panel = Panel.Roll, Keywords = "division connected" };
+            yield return WholeRoll;
         if (room.Mine is not { IsPresent: true, Holder: var mine } seat)
             yield break;
 

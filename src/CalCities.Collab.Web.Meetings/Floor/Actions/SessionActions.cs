@@ -20,11 +20,16 @@ internal static class SessionActions
         if ((room.Role.CanKeepRoll || room.Plan.LateRecord is not null) && !room.View.Meeting.IsPractice)
             actions.Add(new("Corrections") { Panel = Panel.Corrections, Keywords = "mistake wrong correct the record paper undo" });
         if (room.Role.HasStage && !session.Results.IsEmpty)
-            actions.Add(new("Results") { Panel = Panel.Results, Keywords = "votes receipt" });
+            actions.Add(Results);
         if (room.Role.HasStage)
-            actions.Add(new("Minutes so far") { Panel = Panel.Record, Keywords = "record log staff present" });
+            actions.Add(MinutesSoFar);
         return actions.OfType<MeetingAction>();
     }
+
+    public static MeetingAction Results { get; } = new("Results") { Panel = Panel.Results, Keywords = "votes receipt" };
+
+    public static MeetingAction MinutesSoFar { get; } =
+        new("Minutes so far") { Panel = Panel.Record, Keywords = "record log staff present" };
 
     /// <summary>Null unless the last step was this person's and can still be undone.</summary>
     public static MeetingAction? Undo(Room room) =>

@@ -42,7 +42,7 @@ internal static class SpeakerActions
         var against = Parliamentarian.Validate(room.Session, room.Me, seat, Move.Of(Act.AskToSpeak));
         return Sides.Select(side => new MeetingAction(MeetingWords.Of(side), new MeetingCommand.AskToSpeak(seat.Holder, side))
         {
-            Group = "Ask to speak",
+            Group = "What do you want to say?",
             Against = side == Side.PointOfOrder && against is { Yields: true } ? null : against,
             Done = "You are on the list.",
         });
@@ -74,16 +74,16 @@ internal static class SpeakerActions
     public static MeetingAction Recognize(string name, Room room, ListedSpeaker speaker) =>
         new(name, new MeetingCommand.Recognise(speaker.Speaker, speaker.Seconds ?? room.Session!.Speakers.SpeechSeconds));
 
-    public static MeetingAction[] WhileSpeaking { get; } =
-        [new("Done speaking", new MeetingCommand.EndSpeech()), new("+1 minute", new MeetingCommand.ExtendTime(60))];
+    public static MeetingAction EndSpeech { get; } = new("Done speaking", new MeetingCommand.EndSpeech());
 
     private static IEnumerable<MeetingAction> OfChair(Room room)
     {
         var speakers = room.Session!.Speakers;
         if (speakers.Speech is not null)
         {
-            foreach (var action in WhileSpeaking.Append(new("+30 seconds", new MeetingCommand.ExtendTime(30))))
-                yield return action;
+            yield return EndSpeech;
+            yield return new("+1 minute", new MeetingCommand.ExtendTime(60));
+            yield return new("+30 seconds", new MeetingCommand.ExtendTime(30));
         }
 
         if (!speakers.Waiting.IsEmpty)

@@ -176,6 +176,9 @@ internal static class ChairScript
         var speakers = session.Speakers;
         if (speakers.Speech is { } speech)
             step = step with { Note = $"{speech.Speaker.Name} has the floor. {step.Note}".TrimEnd() };
+        // She doesn't call for a vote over the last speaker.
+        if (speakers is { Speech: not null, Waiting.IsEmpty: true } && step.Next?.Command is MeetingCommand.OpenVote)
+            return new NextStep("", SpeakerActions.EndSpeech) { Note = step.Note }.Or(step.Next);
         if (speakers.Waiting is not [var first, ..] || Parliamentarian.Validate(session, room.Officer, first) is not null)
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;

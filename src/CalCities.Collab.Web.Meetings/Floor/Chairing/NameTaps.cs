@@ -18,9 +18,8 @@ public enum TapMeans
 
 /// <summary>A name on the stage. Equal tiles are not drawn again.</summary>
 /// <param name="Label">What a tap does, for a screen reader.</param>
-/// <param name="Look">"here", "away", "on", "no" or empty.</param>
 /// <param name="Command">What a tap sends, with the scene that it was drawn in. Null where it opens a dialog.</param>
-public sealed record NameTile(MemberId Seat, string Name, string Note, string Look, string Label, TapMeans Means, MeetingCommand? Command);
+public sealed record NameTile(MemberId Seat, string Name, string Label, TapMeans Means, MeetingCommand? Command, SeatStatus Status);
 
 internal static class NameTaps
 {
@@ -103,32 +102,6 @@ internal static class NameTaps
             _ => ($"Change {name}", null),
         };
         var command = tap.Command is null ? null : tap.Command with { On = tap.Command.On ?? Scene.For(tap.Command, session) };
-        var (note, look) = StatusOf(room, seat);
-        return new(holder, name, note, look, tap.Label, means, command);
-    }
-
-    private static (string Note, string Look) StatusOf(Room room, MeetingSeat seat)
-    {
-        var session = room.Session!;
-        if (session.Phase == Phase.RollOpen && SharedRoll.Where(seat, room) == "absent")
-            return ("", "away");
-        if (!session.TakesPart(seat))
-            return (SharedRoll.Where(seat, room), "away");
-        if (session.Top is null && room.CurrentResult is { Stands: true } done
-            && room.View.BallotOf(done.Vote.Vote, seat.Holder) is { } cast)
-            return (CallRow.MarkOf(cast.Choice), cast.Choice switch { Choice.Yes => "here", Choice.No => "no", _ => "" });
-        if (session.Speakers.Speech?.Speaker.Seat == seat.Holder)
-            return ("speaking", "on");
-        if (session.Speakers.Waiting.Any(speaker => speaker.Seat == seat.Holder))
-            return ("hand up", "on");
-        if (session.Speakers.Unheard.Contains(seat.Holder))
-            return ("no audio", "on");
-        if (session.Top?.Mover == seat.Holder)
-            return ("moved", "");
-        if (session.Top?.Second == seat.Holder)
-            return ("seconded", "");
-        if (session.Phase == Phase.RollOpen)
-            return (seat.IsRemote ? "remote" : "here", "here");
-        return (!seat.IsRemote ? "" : room.IsConnected(seat) ? "remote" : "offline", "");
+        return new(holder, name, tap.Label, means, command, SeatStatus.Of(room, seat));
     }
 }

@@ -1,3 +1,6 @@
+using CalCities.Collab.Design.Seats;
+using CalCities.Collab.Meetings.Floor.Panels;
+
 namespace CalCities.Collab.Meetings.Floor.RollTaking;
 
 /// <summary>Where a seat stands in a roll call. roll-call.js reads these names from the rows.</summary>
@@ -27,10 +30,16 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
     /// <summary>Its vote and its note, as the row says them.</summary>
     public string Status => Choice is { } cast ? $"{MeetingWords.Of(cast)}{(Note.Length > 0 ? ", " : "")}{Note}" : Note;
 
-    /// <summary>The part of its status that the eye needs.</summary>
-    public string Mark => Choice is { } cast && !IsRefused ? MarkOf(cast) : Status;
+    /// <summary>The note below its name. A ballot has its mark, so only one that was entered needs a word.</summary>
+    public string ShownNote => Choice is null || IsRefused ? Status : State == CallState.Entered ? "entered" : "";
 
-    public static string MarkOf(Choice choice) => $"{MeetingWords.SignOf(choice)} {MeetingWords.Of(choice)}";
+    /// <summary>Null for a seat that takes no part in the vote.</summary>
+    public SeatKind? Mark => (Choice, State) switch
+    {
+        (null, CallState.Out) => null,
+        (null, CallState.Entered) => SeatKind.Voted,
+        _ => Choice.ToSeat(),
+    };
 
     /// <summary>Entered: what this page entered for the seat, which is all it knows of a ballot while the tally is hidden.</summary>
     public static CallRow Of(Room room, MeetingSeat seat, bool isAwaited, Choice? entered)

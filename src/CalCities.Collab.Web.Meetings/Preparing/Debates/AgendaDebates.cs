@@ -18,9 +18,6 @@ public sealed record AgendaDebate(
     /// <summary>This is the Board's agenda, and its committee has voted on the bill.</summary>
     public bool IsOfCommittee { get; init; }
 
-    /// <summary>How many members hold each stance. Null without any, and for whoever may not read the thread.</summary>
-    public string? Stances { get; init; }
-
     public string Address => FormattableString.Invariant($"/threads/{Thread}#motion-{Proposal}");
 
     /// <summary>Whether the thread is open to someone of this standing; null is the public.</summary>
@@ -30,8 +27,7 @@ public sealed record AgendaDebate(
     public bool HasPrivateBrief => Brief?.IsPublic(Readers) == false;
 
     /// <summary>Without what only the thread's readers may know, unless this is one of them.</summary>
-    public AgendaDebate For(Profile? profile) =>
-        MayBeReadBy(profile) ? this : this with { Stances = null, Brief = HasPrivateBrief ? null : Brief };
+    public AgendaDebate For(Profile? profile) => HasPrivateBrief && !MayBeReadBy(profile) ? this with { Brief = null } : this;
 }
 
 /// <summary>The debates behind one meeting's agenda, as their threads have them now.</summary>
@@ -74,14 +70,6 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     public AgendaDebate? Of(DebatedMotion motion) =>
         All.FirstOrDefault(debate => debate.Thread == motion.Thread && debate.Proposal == motion.Proposal);
 
-    /// <summary>Where an item's discussion stood, if it has sent a motion. Null while someone is recused, since it may count her.</summary>
-    public string? StancesOn(MeetingPlan plan, Session session, AgendaItem item)
-    {
-        if (session.Roll.Recusals.Values.Any(items => items.ContainsKey(item.Item)))
-            return null;
-        return All.FirstOrDefault(debate => debate.Thread == plan.DiscussionOf(item.Item))?.Stances;
-    }
-
     /// <summary>Without what only a thread's readers may know; null is the public.</summary>
     public AgendaDebates For(Profile? profile) =>
         All.All(debate => debate.For(profile) == debate) ? this : this with { All = [.. All.Select(debate => debate.For(profile))] };
@@ -109,10 +97,7 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
         foreach (var bill in (plan?.Items ?? []).Select(item => item.Text.Bill).OfType<BillId>().Distinct())
             advice.AddRange((await reading.Recommendations(bill)).Select(entry => (bill, entry)));
         var debates = await ReadWhole(topics, queries, meeting, cancel);
-        List<AgendaDebate> counted = [];
-        foreach (var debate in debates.All)
-            counted.Add(debate with { Stances = StancesOf(await reading.Thread(debate.Thread)) });
-        return new([.. counted]) { Reports = reports, Advice = [.. advice] };
+        return debates with { Reports = reports, Advice = [.. advice] };
     }
 
     /// <summary>What the public may read.</summary>
@@ -125,13 +110,6 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
 
     private MotionWords? AdviceUntil(AgendaItem item, DateTimeOffset time) =>
         Advice.LastOrDefault(one => one.Bill == item.Text.Bill && one.Entry.At <= time).Entry?.Words;
-
-    private static string? StancesOf(ThreadView thread)
-    {
-        var counts = new[] { Stance.For, Stance.IfAmended, Stance.Against }.Where(stance => thread.Count(stance) > 0)
-            .Select(stance => FormattableString.Invariant($"{thread.Count(stance)} {StanceWords.Of(stance).ToLowerInvariant()}"));
-        return string.Join(", ", counts) is { Length: > 0 } words ? words : null;
-    }
 
     /// <summary>Briefs come from the threads themselves, so one that was withdrawn is gone even while an index lags.</summary>
     private static async Task<AgendaDebates> ReadWhole(

@@ -15,7 +15,7 @@ public enum SeatKind
     Oppose,
 }
 
-/// <param name="Label">What the key calls these seats, such as "to vote".</param>
+/// <param name="Label">What the key calls these seats, such as "to vote". Empty leaves them out of the key.</param>
 public readonly record struct SeatGroup(SeatKind Kind, int Count, string Label);
 
 /// <summary>People who vote or take a side, counted for a <see cref="SeatChart"/>.</summary>
@@ -32,6 +32,9 @@ public sealed record SeatCount(ImmutableArray<SeatGroup> Groups, string Figure, 
 
     /// <summary>True if the league wants a vote to fail, so that No is green and Yes is red.</summary>
     public bool WantsNo { get; init; }
+
+    /// <summary>So many seats from the left are shaded, as those that would carry a motion.</summary>
+    public int Majority { get; init; }
 
     public int Total => Groups.Sum(group => group.Count);
 

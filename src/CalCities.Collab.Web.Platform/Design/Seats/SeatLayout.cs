@@ -37,8 +37,8 @@ internal sealed class SeatLayout
         Places = [.. fromLeft.Select(place => ToPoint(place.Angle, place.Radius))];
     }
 
-    /// <summary>Each seat's middle, from left to right.</summary>
-    public ImmutableArray<(int X, int Y)> Places { get; }
+    /// <summary>Each seat's middle, from left to right. A row is named by its radius.</summary>
+    public ImmutableArray<(int X, int Y, int Row)> Places { get; }
 
     public int Width => 2 * (outerRadius + Margin);
 
@@ -85,9 +85,9 @@ internal sealed class SeatLayout
         return rows;
     }
 
-    private (int X, int Y) ToPoint(double angle, int radius)
+    private (int X, int Y, int Row) ToPoint(double angle, int radius)
     {
         var middle = outerRadius + Margin;
-        return (middle + (int)Math.Round(radius * Math.Cos(angle)), middle - (int)Math.Round(radius * Math.Sin(angle)));
+        return (middle + (int)Math.Round(radius * Math.Cos(angle)), middle - (int)Math.Round(radius * Math.Sin(angle)), radius);
     }
 }

@@ -15,6 +15,7 @@ internal sealed class SharedSeats
     private static readonly object Host = new();
     private static readonly Memo<Block<SeatGroup>, SharedSeats> Charts = new(ChartsRemembered);
     private static readonly Memo<int, SeatLayout> Layouts = new(ChartsRemembered);
+    private static readonly Memo<(SeatLayout Layout, int Seats), SharedHtml> Shades = new(ChartsRemembered);
 
     private SharedSeats(ImmutableArray<SeatGroup> groups)
     {
@@ -34,6 +35,26 @@ internal sealed class SharedSeats
         Charts.Get(Host, new Block<SeatGroup>(count.Total, count.Groups), static groups => new SharedSeats(groups.Rows));
 
     public static string ShapeOf(SeatKind kind) => $"icons.svg#{kind.ToString().ToLowerInvariant()}";
+
+    /// <summary>The shade behind so many seats from the left.</summary>
+    public SharedHtml Behind(int seats) =>
+        Shades.Get(Host, (Layout, seats), static shade => SharedHtml.Of(DrawShade(shade.Layout, shade.Seats)));
+
+    /// <summary>A thick line through each row's seats, as far as they are shaded. The lines overlap, so that they make one band.</summary>
+    private static RenderFragment DrawShade(SeatLayout layout, int seats) => builder =>
+    {
+        builder.OpenElement(0, "g");
+        builder.AddAttribute(1, "class", "majority");
+        foreach (var row in layout.Places.Take(seats).GroupBy(place => place.Row))
+        {
+            var points = row.Prepend(row.First()).Select(place => FormattableString.Invariant($"{place.X},{place.Y}"));
+            builder.OpenElement(2, "polyline");
+            builder.AddAttribute(3, "points", string.Join(' ', points));
+            builder.CloseElement();
+        }
+
+        builder.CloseElement();
+    };
 
     /// <summary>The two sides grow toward the middle, so a group's newest seat is its innermost one.</summary>
     private static IEnumerable<Seat> SeatsFromLeft(ImmutableArray<SeatGroup> groups)

@@ -69,19 +69,15 @@ public sealed class MeetingVisibilityTests
     }
 
     [Fact]
-    public void A_page_is_told_nothing_of_a_hidden_roll_call_but_its_own_ballot_and_the_keepers_whom_to_call()
+    public void A_page_is_told_nothing_of_a_hidden_roll_call_but_its_own_ballot_the_turnout_and_the_keepers_whom_to_call()
     {
         foreach (var policy in Enum.GetValues<TallyPolicy>())
         {
             var (before, after) = (Under(policy), Under(policy).Do(Cal, Votes(Cal, Choice.Yes)));
             long PageVersion(Actor.Person person, FakeMeeting meeting) => MeetingVisibility.PageVersion(Viewer(person), meeting.View(), meeting.Log.Length);
             var told = new[] { Chair, Clerk, Ana, Cal, ViceChair, Staff, Follower }.Where(person => PageVersion(person, before) != PageVersion(person, after)).ToArray();
-            Assert.Equal(policy switch
-            {
-                TallyPolicy.Live => [Chair, Clerk, Ana, Cal, ViceChair, Staff, Follower],
-                TallyPolicy.AfterOwnVote => [Chair, Clerk, Ana, Cal, ViceChair],   // the vice chair may call the roll
-                _ => [Chair, Clerk, Cal, ViceChair],
-            }, told);
+            Actor.Person[] withSeatOrRoll = [Chair, Clerk, Ana, Cal, ViceChair];
+            Assert.Equal(policy == TallyPolicy.Live ? [.. withSeatOrRoll, Staff, Follower] : withSeatOrRoll, told);
             // What all may see is told with its own version, and so is one's own ballot, changed or entered by the clerk.
             Assert.All(Everyone, person => Assert.Equal(after.Log.Length + 1, PageVersion(person, after.Do(Ana, new MeetingCommand.RaisePoint(Ana.Member, "A point")))));
             var entered = after.Do(Clerk, Votes(Ana, Choice.No));

@@ -21,7 +21,6 @@ public sealed partial class DiscussionTests
 
         await Deliver(page, RowRequest.For(new("p2"), RowAction.Propose));
         Assert.Contains("only its beginning is filled in", Words(page.Find(".motions .stale")), StringComparison.Ordinal);
-        Assert.Empty(page.FindAll(".card:has(> .motions) > .unfold"));
         await Enter(page, "#propose-wording", "My own words");
         await Deliver(page, RowRequest.For(new("p1"), RowAction.Propose));
         Assert.Equal("My own words", page.Find("#propose-wording").GetAttribute("value"));

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Threads;
 public sealed partial class DiscussionTests
 {
     [Fact]
-    public async Task The_overview_tells_the_sides_what_they_share_and_what_is_open_as_the_debate_goes_on()
+    public async Task The_overview_tells_the_sides_and_what_is_open_as_the_debate_goes_on()
     {
         await hub.Found("north", "Redwood Empire");
         await hub.Dispatcher.Execute(new Actor.Program("test"), CityId.OfName("Arcata"), new("city"),
@@ -21,7 +21,6 @@ public sealed partial class DiscussionTests
         await Say(member, "q", "Who pays?", Stance.Question);
         await hub.CaughtUp();
         var page = await Show(chair);
-        Assert.DoesNotContain("All sides agree", page.Markup, StringComparison.Ordinal);
         Assert.Contains("Who pays? #8, Council Member, Arcata", Words(Region(page, "Open questions")), StringComparison.Ordinal);
 
         await Say(member, "turn", "I was wrong.", Stance.Against);
@@ -30,8 +29,8 @@ public sealed partial class DiscussionTests
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
             () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)));
-        Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".seat-chart .key")));
-        Assert.Equal("All sides agree: “Point 1” #3, Mayor, City b", Words(page.FindAll(".points li")[^1]));
+        Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".stand .key")));
+        Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".to-overview .key")));
 
         await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));
         Assert.Contains("1 moved from Support to Oppose.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
@@ -63,5 +62,5 @@ public sealed partial class DiscussionTests
     }
 
     private static IElement Region(IRenderedComponent<ThreadPage> page, string name) =>
-        page.FindAll("[role=region]").Single(region => string.Equals(Words(region.QuerySelector("h2")!), name, StringComparison.Ordinal));
+        page.FindAll("[role=region]").Single(region => Words(region.QuerySelector("h2")!).StartsWith(name, StringComparison.Ordinal));
 }

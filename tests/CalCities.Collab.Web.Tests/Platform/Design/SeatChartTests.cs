@@ -14,11 +14,12 @@ public sealed class SeatChartTests : BunitContext
             var layout = new SeatLayout(count);
             var middle = (X: layout.Width / 2, Y: layout.Width / 2);
 
-            Assert.Equal(count, layout.Places.Length);
-            Assert.All(layout.Places, seat => Assert.InRange(seat.X, Radius, layout.Width - Radius));
-            Assert.All(layout.Places, seat => Assert.InRange(seat.Y, Radius, layout.Height - Radius));
-            Assert.All(layout.Places, seat => Assert.True(Distance(seat, middle) > layout.Width / 4, $"{seat} of {count} is too far in."));
-            Assert.All(layout.Places, seat => Assert.Single(layout.Places, other => Distance(seat, other) < 2 * Radius));
+            var places = layout.Places.Select(seat => (seat.X, seat.Y)).ToList();
+            Assert.Equal(count, places.Count);
+            Assert.All(places, seat => Assert.InRange(seat.X, Radius, layout.Width - Radius));
+            Assert.All(places, seat => Assert.InRange(seat.Y, Radius, layout.Height - Radius));
+            Assert.All(places, seat => Assert.True(Distance(seat, middle) > layout.Width / 4, $"{seat} of {count} is too far in."));
+            Assert.All(places, seat => Assert.Single(places, other => Distance(seat, other) < 2 * Radius));
         }
     }
 
@@ -28,7 +29,7 @@ public sealed class SeatChartTests : BunitContext
         var chart = Chart(new Score(2, 1, Abstain: 1) { Awaited = 1, Needed = 3 }.ToSeats());
 
         Assert.Equal(["yes", "yes", "empty", "abstain", "no"], Shapes(chart));
-        Assert.Equal("2–1 3 needed", chart.Find(".middle").TextContent);
+        Assert.Equal(["2–1", "3 needed"], chart.FindAll(".middle > *").Select(part => part.TextContent));
         Assert.Equal("2 yes, 1 no, 1 abstaining, 1 to vote. 3 yes needed if all vote.", chart.Find(".standing").TextContent);
     }
 

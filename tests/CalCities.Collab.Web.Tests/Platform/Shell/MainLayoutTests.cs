@@ -17,7 +17,7 @@ public sealed class MainLayoutTests : BunitContext
     {
         signedIn = this.AddAuthorization();
         ComponentFactories.AddStub<CalCities.Collab.Inbox.Bell>();
-        ComponentFactories.AddStub<VoteAlerts>();
+        ComponentFactories.AddStub<LiveStrip>();
         ComponentFactories.AddStub<Places>();
         Services.AddSingleton<Kernel.Outage>();
     }

@@ -69,6 +69,7 @@ public sealed class ToTheAgendaTests(GrainHost shared) : PagesOnAHub(shared), IC
         await CallFirstItem(June, eq);
         await SignIn(vice);
         var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
+        await Press(room, "Agenda and papers");
         await Shows(room, $".agenda a[href^='/threads/{Trees}']", "Read the debate in Environmental Quality");
         await Press(room, "Move");
         await Press(room, "Move the proposed motion: Support if amended: the state pays");
@@ -84,7 +85,9 @@ public sealed class ToTheAgendaTests(GrainHost shared) : PagesOnAHub(shared), IC
         await Vote(June, 2);
         await Schedule(OfBoard, GroupId.Board, Later, withBill: false);
         await CallFirstItem(OfBoard, GroupId.Board);
-        await Shows(Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value)), ".agenda .brief-text",
+        var boardRoom = Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value));
+        await Press(boardRoom, "Agenda and papers");
+        await Shows(boardRoom, ".agenda .brief-text",
             "Summary Ojai would water them (post #1). Stances in the discussion, which are not a vote "
             + "Support 1, If amended 0, Oppose 0. A post from each side - Support: “We would.” (post #1)");
         await Act(clerk, OfBoard, new MeetingCommand.MakeMotion(vice, MotionKind.Main, new(Position.Watch, "", "")) { SecondedBy = chair });

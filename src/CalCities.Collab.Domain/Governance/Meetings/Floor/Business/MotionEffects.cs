@@ -123,18 +123,44 @@ public static class MotionEffects
             return ($"the motion is changed as marked.{beyond}", "the motion stays as it was.");
         }
 
-        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true, Words.Resolution: null, Elects: null } motion)
-            return (yes, no);
+        return session.Top is { } motion && IsPlainMainMotion(motion) ? (AdoptionInBrief(plan, session, motion), no) : (yes, no);
+    }
+
+    /// <summary>The same in two words each, for the ballot's buttons. Null where a motion does more than those could say.</summary>
+    public static (string Yes, string No)? EffectsOnButtons(MeetingPlan plan, Session session)
+    {
+        if (session.Top is not { AlsoOn.IsEmpty: true } motion || !IsPlainMainMotion(motion))
+            return null;
+        if (motion.Words.Position is not null)
+            return (session.Power == GroupPower.Decides ? "Adopt it" : "Recommend it", "Reject it");
+        return session.Wording().BeyondItsWords(plan, session, motion) == "" ? ("Adopt it", "Reject it") : null;
+    }
+
+    /// <summary>What a result means, for a page that shows the motion's words beside it and so doesn't repeat them.</summary>
+    public static string MeaningBesideMotion(MeetingPlan plan, Session session, VoteDone done)
+    {
+        if (done is not { Stands: true, IsAdopted: true })
+            return Meaning(plan, session, done);
+        if (done.Motion.Kind == MotionKind.Amend)
+            return "The motion now reads as shown.";
+        return IsPlainMainMotion(done.Motion) ? Sentence(AdoptionInBrief(plan, session, done.Motion)) : Meaning(plan, session, done);
+    }
+
+    private static bool IsPlainMainMotion(StatedMotion motion) =>
+        motion is { Kind: MotionKind.Main, Covers.IsEmpty: true, Words.Resolution: null, Elects: null };
+
+    private static string AdoptionInBrief(MeetingPlan plan, Session session, StatedMotion motion)
+    {
         var body = session.Wording().BodyOf(plan, session);
         if (motion.Words.Position is null)
-            return ($"{body} adopts this motion.{session.Wording().BeyondItsWords(plan, session, motion)}", no);
-        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
+            return $"{body} adopts this motion.{session.Wording().BeyondItsWords(plan, session, motion)}";
+        return $"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.";
     }
 
     private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
         JoinedItems.Names(plan, motion with { Covers = [] }) is { Length: > 0 } names ? names : "this";
 
-    internal static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];
+    public static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];
 
     /// <summary>Within a sentence: without a full stop of its own.</summary>
     internal static string Said(MotionWords words) => MotionText.Of(words).TrimEnd('.');

@@ -7,11 +7,12 @@ namespace CalCities.Collab.Meetings.Floor;
 internal static class HiddenTally
 {
     /// <summary>A view without its tally is made once for all who may see no more, not for each of a thousand viewers.</summary>
-    private static readonly Memo<MeetingView, MeetingView> Blind = new(), Sealed = new();
+    private static readonly Memo<MeetingView, MeetingView> Blind = new(), WithTurnout = new(), Sealed = new();
 
     public static MeetingView Cut(MeetingView whole, MeetingSeat? own, bool keepsRoll)
     {
-        var (session, view) = (whole.Session!, Blind.Get(whole, WithoutTally));
+        var session = whole.Session!;
+        var view = own is null && !keepsRoll ? Blind.Get(whole, WithoutTally) : WithTurnout.Get(whole, WithOnlyTurnout);
         if (keepsRoll)
             view = view with { LastStepForChairOrClerk = whole.LastStep };
         if (keepsRoll && session.Vote is { } called)
@@ -73,6 +74,9 @@ internal static class HiddenTally
 
     private static MeetingView Seal(MeetingView whole) =>
         VoidedIn(whole.Session).Aggregate(whole, Without) with { Record = whole.Record.RemoveAll(line => IsSealed(whole, line.Version)) };
+
+    private static MeetingView WithOnlyTurnout(MeetingView whole) =>
+        Blind.Get(whole, WithoutTally) with { Turnout = VoteTurnout.Of(whole.Session!) };
 
     private static MeetingView WithoutTally(MeetingView whole)
     {
