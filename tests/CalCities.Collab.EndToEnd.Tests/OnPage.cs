@@ -45,10 +45,10 @@ internal static class OnPage
     /// <summary>On a phone, goes from a discussion's posts to its overview, or back.</summary>
     public static Task SwitchTo(Visitor visitor, string part) => visitor.Page.Locator($".parts > .to-{part}:visible").ClickAsync();
 
-    /// <summary>Opens a folded card.</summary>
+    /// <summary>Opens a folded card, whose title may be followed by a count.</summary>
     public static async Task Unfold(Visitor visitor, string title)
     {
-        var button = Part(visitor, title).Locator(".unfold").First;
+        var button = visitor.Page.GetByRole(AriaRole.Region, new() { Name = title }).Locator(".unfold").First;
         if (await button.GetAttributeAsync("aria-expanded") == "false")
             await button.ClickAsync();
     }

@@ -34,7 +34,7 @@ public sealed class GalleryFaultTests(Chromium chromium)
 
         await Shows(here, "2", "1");
         await Assertions.Expect(there.Page.Locator("#watch")).ToContainTextAsync("Connection lost");
-        await Assertions.Expect(there.Page.Locator(".chip.live")).ToBeHiddenAsync();
+        await Assertions.Expect(there.Page.Locator("main .chip.live")).ToBeHiddenAsync();
         await recover(failing);
         await Shows(there, "2", "1");
         await Assertions.Expect(there.Page.Locator("#watch")).ToHaveTextAsync("");

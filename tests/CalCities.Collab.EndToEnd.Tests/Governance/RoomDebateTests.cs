@@ -49,8 +49,12 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         await Expect(discussion).ToContainTextAsync("Only the group and staff read it.");
         await phone.WritingBox().FillAsync(Unsent);
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        await phone.Page.Locator(".ballots").WaitForAsync();
         await phone.Page.EvaluateAsync("scrollTo(0, 9999)");
-        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Vote now" }).ClickAsync();
+        await Expect(phone.Page.Locator(".to-ballot")).ToBeVisibleAsync();
+        // Playwright would scroll to the link, although its header stays in sight.
+        var toBallot = (await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Vote now" }).BoundingBoxAsync())!;
+        await phone.Page.Mouse.ClickAsync(toBallot.X + toBallot.Width / 2, toBallot.Y + toBallot.Height / 2);
         await Expect(phone.Page.Locator(".ballots")).ToBeInViewportAsync(new() { Ratio = 1 });
         await Press(phone, "Yes");
         await Expect(Part(phone, "Vote").Locator(".key")).ToContainTextAsync("1 Yes");

@@ -108,7 +108,7 @@ public sealed class FrontDoorTests(SmallDemo hub, Chromium chromium) : IClassFix
         await Follow(chair, "The wall");
         await Shows(chair, ".wall", "three");
         await Follow(chair, "Your page");
-        await Steps("Open the roll call");
+        await Steps("Done speaking", "Open the roll call");
         await Follow(chair, "A member’s phone");
         await Shows(chair, ".phone", "Recorded");
         await Follow(chair, "Your page");

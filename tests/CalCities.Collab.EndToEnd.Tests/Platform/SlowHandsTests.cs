@@ -41,7 +41,7 @@ public sealed class SlowHandsTests(SmallDemo hub, Chromium chromium)
         await Assertions.Expect(Part(awake, "Call the roll")).ToBeVisibleAsync();
         await Finger.FreeTheLine(asleep.Page);
 
-        await Assertions.Expect(part is "" ? Button(asleep, "Yes") : asleep.Page.GetByText("Voting now")).ToBeVisibleAsync();
+        await Assertions.Expect(part is "" ? Button(asleep, "Yes") : asleep.Page.GetByText("Vote now")).ToBeVisibleAsync();
         await asleep.Leave();
         await awake.Leave();
         await committee.VoidFirstVote();
