@@ -38,6 +38,9 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
     /// <summary>Set where it says something else than the response that it comes from: the time of that response.</summary>
     public DateTimeOffset? Corrects { get; init; }
 
+    /// <summary>The official who made a call.</summary>
+    public MemberId? Caller { get; init; }
+
     /// <summary>Whom they called or met. Empty means the city's own legislators.</summary>
     public ImmutableArray<LegislatorId> Legislators { get; init; } = [];
 
@@ -61,6 +64,7 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
         {
             Body = call.Hearing.Committee,
             IsOwn = call.IsOwn,
+            Caller = call.Member,
             Legislators = [call.Legislator],
         };
 
@@ -96,24 +100,20 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
             {
                 Body = alert.Request.Body,
                 IsOwn = own is not null,
+                Caller = kind == CityActionKind.Call ? member : null,
             };
     }
 
-    /// <summary>A letter counts once, though several officials told an alert of it, or one told it and marked it as sent.</summary>
+    /// <summary>Each letter and each call once, however often it was reported, and the latest first.</summary>
     public static ImmutableArray<CityAction> WithoutRepeats(IEnumerable<CityAction> actions)
     {
-        var kept = ImmutableArray.CreateBuilder<CityAction>();
+        List<CityAction> kept = [];
         foreach (var ofCity in actions.GroupBy(action => (action.City, action.Bill)))
         {
-            List<CityAction> letters = [];
-            foreach (var action in ofCity.OrderBy(one => (one.Letter is null, one.Body is null, one.On)))
-            {
-                if (action is { Kind: CityActionKind.Letter, Letter: null } && letters.Exists(action.MayBe))
-                    continue;
-                if (action.Kind == CityActionKind.Letter)
-                    letters.Add(action);
-                kept.Add(action);
-            }
+            var byKind = ofCity.ToLookup(action => action.Kind);
+            kept.AddRange(DistinctLetters(byKind[CityActionKind.Letter]));
+            kept.AddRange(DistinctCalls(byKind[CityActionKind.Call]));
+            kept.AddRange(byKind[CityActionKind.Meeting]);
         }
 
         return [.. kept.OrderByDescending(action => action.On)];
@@ -137,12 +137,41 @@ public sealed record CityAction(CityId City, BillId Bill, CityActionKind Kind, D
         return Body is null ? On >= California.Day(request.Since) : Body == request.Body;
     }
 
+    /// <summary>Several officials may tell an alert of one letter, or one may tell it and also mark the letter as sent.</summary>
+    private static List<CityAction> DistinctLetters(IEnumerable<CityAction> letters)
+    {
+        List<CityAction> kept = [];
+        foreach (var letter in letters.OrderBy(one => (one.Letter is null, one.Body is null, one.On)))
+        {
+            if (letter.Letter is not null || !kept.Exists(letter.MayBe))
+                kept.Add(letter);
+        }
+
+        return kept;
+    }
+
+    /// <summary>An official may report one call at the hearing and again to each alert. Her latest report stands.</summary>
+    private static List<CityAction> DistinctCalls(IEnumerable<CityAction> calls)
+    {
+        List<CityAction> kept = [];
+        foreach (var call in calls.OrderBy(one => one.Body is null).ThenByDescending(one => one.On))
+        {
+            if (!kept.Exists(call.IsSameCallAs))
+                kept.Add(call);
+        }
+
+        return kept;
+    }
+
     private static bool SaysTheSame(MotionWords one, MotionWords other) =>
         (PositionFact.Shared(one).Position, one.Condition) == (PositionFact.Shared(other).Position, other.Condition);
 
     private bool IsOnPresentSubject(ImmutableArray<BillPrint> prints) => !PositionFact.IsReplacedSince(California.EndOf(On), prints);
 
-    /// <summary>An answer that names no recipient is taken for a letter of the same two weeks.</summary>
-    private bool MayBe(CityAction letter) =>
-        SaysTheSame(Words, letter.Words) && (Body is null ? Math.Abs(On.DayNumber - letter.On.DayNumber) <= 14 : Body == letter.Body);
+    /// <summary>An answer that names no recipient is taken for an action of the same two weeks.</summary>
+    private bool MayBe(CityAction other) =>
+        SaysTheSame(Words, other.Words) && (Body is null ? Math.Abs(On.DayNumber - other.On.DayNumber) <= 14 : Body == other.Body);
+
+    private bool IsSameCallAs(CityAction other) =>
+        Caller == other.Caller && IsUnclear == other.IsUnclear && Legislators.SequenceEqual(other.Legislators) && MayBe(other);
 }

@@ -15,7 +15,7 @@ internal sealed class CityActionIndex(IEventStore store, Kinds kinds) : IIndex
 
     public string Name => "city-actions";
 
-    public int Version => 2;
+    public int Version => 3;
 
     public IReadOnlyList<string> Tables => ["city_actions"];
 

@@ -50,6 +50,23 @@ public sealed class CityActionTests
     }
 
     [Fact]
+    public void An_officials_call_about_one_vote_counts_once_however_often_she_reports_it()
+    {
+        var atHearing = Outside with { Kind = CityActionKind.Call, Caller = new("mayor"), Legislators = [new("1")] };
+        var toAlert = atHearing with { On = Today.AddDays(1) };
+        CityAction[] others =
+        [
+            atHearing with { Caller = new("vice-mayor") },
+            atHearing with { Legislators = [new("2")] },
+            atHearing with { Body = "AFLOOR" },
+            atHearing with { Words = Oppose },
+        ];
+
+        Assert.Equal([toAlert], CityAction.WithoutRepeats([atHearing, toAlert, toAlert with { Body = null }]));
+        Assert.Equal([atHearing, .. others], CityAction.WithoutRepeats([atHearing, .. others]));
+    }
+
+    [Fact]
     public void Members_see_letters_and_only_staff_see_calls()
     {
         CityActionList record = new([Written, Outside with { Kind = CityActionKind.Call }, Outside with { Kind = CityActionKind.Meeting }]);
