@@ -49,19 +49,21 @@ internal sealed class Gallery : IDisposable
 
     public void Dispose() => Array.ForEach(seats, seat => seat?.Socket.Dispose());
 
-    /// <summary>The first number of a meeting's or a hearing's tally; null in other events.</summary>
+    /// <summary>The first number of a seat chart's sentence, which is its count of Yes. Null in other events.</summary>
     private static int? YesIn(ReadOnlySpan<byte> events)
     {
-        var from = Math.Max(events.LastIndexOf("green"u8), events.LastIndexOf("score"u8));
-        if (from < 0 || events[from..].IndexOf("</b>"u8) is not (>= 0 and var length))
+        var from = events.LastIndexOf("standing"u8);
+        if (from < 0)
             return null;
-        var before = events.Slice(from, length);
-        return Utf8Parser.TryParse(before[(before.LastIndexOf((byte)'>') + 1)..], out int yes, out _) ? yes : null;
+
+        var element = events[from..];
+        var sentence = element[(element.IndexOf((byte)'>') + 1)..];
+        return Utf8Parser.TryParse(sentence, out int yes, out _) ? yes : null;
     }
 
     private async Task Listen(Seat seat)
     {
-        var buffer = new byte[4_096];
+        var buffer = new byte[8_192];
         while (await seat.Socket.ReceiveAsync(buffer) is > 0 and var length)
         {
             if (!seat.IsIn.Task.IsCompleted && buffer.AsSpan(0, length).IndexOf("isWhole"u8) >= 0)

@@ -104,8 +104,13 @@ internal static class Watchers
         using var peer = await Peer.OfThisProgram("bare-stream");
         using var gallery = await Gallery.Open(peer.Address, "/events", watchers, _ => "");
         using var http = new HttpClient { BaseAddress = peer.Address };
-        await OneByOne(table, "A bare event stream", gallery, yes => http.GetStringAsync(new Uri(
-            $"/post?text={Uri.EscapeDataString(FormattableString.Invariant($"green>{yes}</b>").PadRight(bytes, 'x'))}", UriKind.Relative)));
+        await OneByOne(table, "A bare event stream", gallery, Post);
+
+        Task Post(int yes)
+        {
+            var tally = FormattableString.Invariant($"standing>{yes} yes").PadRight(bytes, 'x');
+            return http.GetStringAsync(new Uri($"/post?text={Uri.EscapeDataString(tally)}", UriKind.Relative));
+        }
     }
 
     private static async Task OfSocketIo(Table table, int watchers, int bytes)
