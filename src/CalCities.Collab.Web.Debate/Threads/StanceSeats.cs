@@ -20,6 +20,20 @@ public static class StanceSeats
         };
     }
 
+    /// <summary>A discussion's own chart. Its key has the empty seats too, and its figure is the majority, if there is one.</summary>
+    /// <param name="majority">How many would support it with the best conditions. Zero if they are too few.</param>
+    public static SeatCount ToSeatsWithMajority(this StanceTally stances, int members, int majority)
+    {
+        var seats = stances.ToSeats(members);
+        seats = seats with { Groups = [.. seats.Groups.Select(WithLabel)] };
+        if (majority == 0)
+            return seats;
+        return seats with { Majority = majority, Figure = FormattableString.Invariant($"{majority}"), Caption = "would support" };
+
+        static SeatGroup WithLabel(SeatGroup group) =>
+            group is { Kind: SeatKind.Empty, Count: > 0 } ? group with { Label = "Haven’t said" } : group;
+    }
+
     /// <summary>The shape of a stance in a chart, on a button and beside a name.</summary>
     public static SeatKind ToSeat(this Stance stance) => stance switch
     {

@@ -26,10 +26,19 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
     const newCard = () => cards().find(card => !seenCards.has(card.id));
     if (!leftAtEnd.has(stream)) seenUpTo.set(stream, total());
 
-    // Where posts have no buttons, as on the chair's stage, they can move: a reader at their end stays there.
-    const scroller = section.closest('[data-follows-posts]') && section.querySelector('.thread-posts');
-    let isAtEnd = true;
-    scroller?.addEventListener('scroll', () => { isAtEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < 24; });
+    // In a meeting, a reader at the end of the posts stays there, as long as no press can be aimed at them. On the chair's stage they
+    // have no buttons. Elsewhere only a mouse shows that she is away from them.
+    const scroller = section.closest('.in-meeting')?.querySelector('.thread-posts');
+    const hasNoButtons = section.closest('[data-follows-posts]') !== null;
+    const mouse = matchMedia('(hover: hover) and (not (any-pointer: coarse)) and (width > 56.25em)');
+    const mayMove = () => hasNoButtons || (mouse.matches && !section.matches(':hover, :focus-within'));
+    let isAtEnd = true, lastTop = 0;
+    scroller?.addEventListener('scroll', () => {
+        // Only scrolling up leaves the end. The list may have grown since it was scrolled down.
+        const isNearEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < 24;
+        isAtEnd = isNearEnd || (isAtEnd && scroller.scrollTop >= lastTop);
+        lastTop = scroller.scrollTop;
+    });
 
     /** All of it is in sight, or enough of a long one. @param {Element} element */
     function isShown(element) {
@@ -45,8 +54,22 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
         return isHiding() ? 'Show changes' : '';
     }
 
+    /** Scrolls to the last post, with as much room below it as keeps the topmost post whole. @param {Element} list */
+    function showEnd(list) {
+        const last = rows().at(-1), margin = parseFloat(getComputedStyle(list).paddingTop);
+        if (last) {
+            const height = lowerEdge() - list.getBoundingClientRect().top - margin, end = last.getBoundingClientRect().bottom;
+            const heightFrom = (/** @type {Element} */ row) => end - row.getBoundingClientRect().top;
+            const topmost = rows().find(row => heightFrom(row) <= height);
+            const slack = topmost && topmost !== rows()[0] ? Math.floor(height - heightFrom(topmost)) : 0;
+            /** @type {HTMLElement} */ (list).style.setProperty('--slack', `${slack}px`);
+        }
+        list.scrollTop = list.scrollHeight;
+        lastTop = list.scrollTop;
+    }
+
     function update() {
-        if (scroller && isAtEnd) scroller.scrollTop = scroller.scrollHeight;
+        if (scroller && isAtEnd && mayMove()) showEnd(scroller);
         if (!document.hidden) {
             const last = rows().filter(row => Number(row.dataset.row) > (seenUpTo.get(stream) ?? 0)).findLast(isShown);
             if (last) seenUpTo.set(stream, Number(last.dataset.row));
@@ -76,5 +99,6 @@ export function countArrivals(section, { upperEdge, lowerEdge, isHiding, goTo })
         return hasReturned;
     }
 
+    if (scroller) new ResizeObserver(update).observe(scroller);
     return { update, goToFirst, onVisibilityChange };
 }

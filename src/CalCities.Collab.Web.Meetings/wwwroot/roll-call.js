@@ -14,6 +14,9 @@ const noticedAfter = 2000;
 export function start(root, _owner, { stream }) {
     root.leave?.();   // the answer to a first call was lost with the line
     const queue = rollQueueAt(stream), listening = new AbortController();
+
+    // The answers, and the words that ask for them, are in the stage's bar.
+    const stage = root.closest('.chair-stage');
     let grid, cursor, said;
 
     // From the start of a roll call until the clerk's first key or press.
@@ -156,11 +159,11 @@ export function start(root, _owner, { stream }) {
 
     /** A press on a row never scrolls, so the next row is where the finger expects it. */
     function onPress({ target }) {
-        if (!grid?.contains(target) || target.matches('input')) return;
-        const row = target.closest('[data-seat]'), button = target.closest('button');
+        if (!grid) return;
+        const row = target.closest('[data-seat]'), answer = target.closest('[data-answer]');
         if (row) moveTo(row);
-        else if (button?.matches('[data-undo]')) undo();
-        else if (button) enter(cursor, button.dataset.answer);
+        else if (target.closest('[data-undo]')) undo();
+        else if (answer) enter(cursor, answer.dataset.answer);
         else return;
         focus({ scroll: !row });
         draw();
@@ -224,26 +227,32 @@ export function start(root, _owner, { stream }) {
         grid.toggleAttribute('data-entered', undoable.length > 0);
         const waiting = queue.waiting.length, stalled = waiting && queue.isStalled;
         write('last', stalled ? `${said} Waiting to be sent: ${waiting}. Keep this page open.` : said);
-        write('now', cursorInWords());
+        const isAnyoneLeft = rows().some(needsCall);
+        write('now', isAnyoneLeft ? 'Tap a name to enter a spoken vote.' : 'Everyone has been called.');
+        const { cue, called } = cursorInWords();
+        write('cue', cue);
+        write('called', called);
     }
 
     function cursorInWords() {
-        if (!cursor) return rows().some(needsCall) ? 'Tap a name to enter a spoken vote.' : 'Everyone has been called.';
-        const { name } = cursor.dataset;
-        if (needsCall(cursor)) return `Now calling: ${name}`;
-        const hasOwnBallot = cursor.dataset.state === 'Settled' && cursor.dataset.choice;
-        return hasOwnBallot ? `${name} voted on a device, and only they can change it.` : `Selected: ${name}`;
+        if (!cursor) return { cue: '', called: '' };
+        const { name, state, choice } = cursor.dataset;
+        if (state === 'Settled' && choice) return { cue: 'Voted on a device, and only they can change it', called: name };
+        if (!needsCall(cursor) || 'paper' in grid.dataset) return { cue: 'Tap the answer for', called: name };
+        const cue = 'hasDevice' in cursor.dataset ? 'Is remote, and can vote on a device. Wait, or say' : 'Say this, then tap the answer';
+        return { cue, called: `“${name}, how do you vote?”` };
     }
 
     function write(part, words) {
-        const place = grid.querySelector(`[data-part="${part}"]`);
+        const place = stage.querySelector(`[data-part="${part}"]`);
         if (place.textContent !== words) place.textContent = words;   // the same again would be read out again
     }
 
     const drawn = new MutationObserver(look);
     drawn.observe(root, { subtree: true, childList: true, attributeFilter: ['data-state', 'data-answered'] });
-    for (const [type, listener] of Object.entries({ keydown: onKey, click: onPress, input: onSearch }))
-        root.addEventListener(type, listener, { signal: listening.signal });
+    root.addEventListener('keydown', onKey, { signal: listening.signal });
+    root.addEventListener('input', onSearch, { signal: listening.signal });
+    stage.addEventListener('click', onPress, { signal: listening.signal });
     const dialogs = new MutationObserver(reclaimFocus);
     dialogs.observe(document.body, { subtree: true, childList: true });
     document.addEventListener('focusin', reclaimFocus, { signal: listening.signal });

@@ -42,9 +42,9 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Main, "Hearings", "/hearings", "Live and upcoming in the Legislature") { Icon = "gavel" },
         new(PlaceKind.Main, "Meetings", "/meetings", "Calendar, agendas and minutes") { Icon = "calendar" },
 
-        new(PlaceKind.League, "Groups", "/groups", "Join a caucus, division or department") { IsInSideBar = true },
-        new(PlaceKind.League, "Letters", "/letters", "Your city’s letters on bills, and samples") { IsInSideBar = true },
-        new(PlaceKind.League, "Directory", "/directory", "People and cities") { IsInSideBar = true },
+        new(PlaceKind.League, "Groups", "/groups", "Join a caucus, division or department"),
+        new(PlaceKind.League, "Letters", "/letters", "Your city’s letters on bills, and samples"),
+        new(PlaceKind.League, "Directory", "/directory", "People and cities"),
         new(PlaceKind.League, "This week at the league", "/week", "Positions, bills and what to do: the weekly email"),
         new(PlaceKind.League, "Legislators", "/legislators", "Offices, committees and voting records"),
         new(PlaceKind.League, "Briefings", "/briefings", "Webinars, recordings and certificates"),
@@ -127,6 +127,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
     /// <summary>Its id in icons.svg; only the main places have one.</summary>
     public string? Icon { get; init; }
 
+    /// <summary>True for the desks that staff use every day.</summary>
     public bool IsInSideBar { get; init; }
 
     /// <summary>Who is offered it. Who may open it is a row of the rights table.</summary>

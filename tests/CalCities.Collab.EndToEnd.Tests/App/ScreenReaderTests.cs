@@ -90,7 +90,7 @@ public sealed class ScreenReaderTests(Chromium chromium) : IAsyncLifetime
         await Press("Return", "Ask to speak dialog");
         await Press("Tab", "Close push button.");
         await Press("Tab", "For push button.");
-        await Press("Return", "You are on the list.");
+        await Press("Return", "You asked to speak.");
     }
 
     [Fact]

@@ -40,7 +40,7 @@ public sealed class SearchJourneyTests(SmallDemo hub, Chromium chromium)
 
         await page.GotoAsync("/search?q=%22debris+removal,+shelter%22");
         await Expect(page.Locator("main a[href='/conferences/annual/1']")).ToContainTextAsync("Resolution 1");
-        await page.GotoAsync("/search?q=%22applicant+pays+for+the+hearing%22");
+        await page.GotoAsync("/search?q=%22applicant+pays+for+the+notices%22");
         await Expect(page.Locator("main a[href$='#motion-1']")).ToContainTextAsync("Motion proposed by");
         await page.GotoAsync("/search?q=%22Senate+District+3%22&kind=people");
         await Expect(page.Locator("main a[href='/legislators/83']")).ToBeVisibleAsync();

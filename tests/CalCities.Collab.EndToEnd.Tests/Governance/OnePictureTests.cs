@@ -75,7 +75,16 @@ public sealed class OnePictureTests(SmallDemo hub, Chromium chromium) : IClassFi
         await Expect(phone.Page.Locator(".receipt")).ToContainTextAsync("Recorded: Yes.");
         Assert.Equal(ballot.Y, (await phone.Page.Locator(".ballots").BoundingBoxAsync())!.Y);
 
-        var others = seats.Where(seat => seat.Value != Member);
+        // A spoken vote is asked for in the bar. Her own ballot, once cast, shows no second Yes meanwhile.
+        await Press(chair, "Yes");
+        await Part(chair, "Call the roll").Locator($"[data-seat={Convert}]").ClickAsync();
+        await Expect(Part(chair, "Next step").Locator(".calling")).ToContainTextAsync($"“{Name(Convert)}, how do you vote?”");
+        await Expect(chair.Page.Locator(".ballots")).ToBeHiddenAsync();
+        await ShowsEveryName(chair, seats.Length);
+        await Press(chair, "Yes for this member");
+        await Expect(phone.Page.Locator(".figure")).ToHaveTextAsync("3–0");
+
+        var others = seats.Where(seat => seat.Value is not (Member or Chair or Convert));
         await Do([.. others.Select(seat => new MeetingCommand.Cast(1, seat, Choice.Yes, Wording: 1)), new MeetingCommand.CloseVote(1)]);
         await Expect(Part(phone, "Vote").Locator(".outcome, .figure")).ToHaveTextAsync(["Adopted", $"{seats.Length}–0"]);
         await FitsOneScreen(phone);

@@ -46,7 +46,7 @@ public sealed class RoomDebateTests(SmallDemo hub, Chromium chromium)
         await Expect(Part(chair, "Speakers").Locator(".standing")).ToContainTextAsync("1 Support");
         Assert.Empty(await chair.SeriousBarriers());
 
-        await Expect(discussion).ToContainTextAsync("Only the group and staff read it.");
+        await Expect(discussion).ToContainTextAsync("All posts");
         await phone.WritingBox().FillAsync(Unsent);
         await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await phone.Page.Locator(".ballots").WaitForAsync();

@@ -53,7 +53,7 @@ public sealed class HearingTests(SmallDemo hub, Chromium chromium)
         await desk.Page.Keyboard.PressAsync("Tab");
         await desk.Page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("2 more ayes pass it.");
-        await Assertions.Expect(watching.Page.Locator(".of-23")).ToHaveTextAsync("District 23 Aye");
+        await Assertions.Expect(watching.Page.Locator("li.of-23")).ToHaveTextAsync("District 23 Aye");
         Assert.Empty(await desk.SeriousBarriers());
         var isBack = new TaskCompletionSource();
         await desk.Page.RouteAsync("**/_blazor/negotiate*", async route =>
@@ -109,7 +109,7 @@ public sealed class HearingTests(SmallDemo hub, Chromium chromium)
         await staff.Page.EvaluateAsync("href => Object.assign(document.body.appendChild(document.createElement('a')), { href }).click()",
             $"{LiveHearing}#bill-{Bill}");
 
-        await Assertions.Expect(staff.Page.Locator($"main .facts a[href='{LiveHearing}/report']")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.Locator($"main .page-head a[href='{LiveHearing}/report']")).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.Locator("main[data-live]")).ToHaveCountAsync(0);
         await staff.Leave();
     }

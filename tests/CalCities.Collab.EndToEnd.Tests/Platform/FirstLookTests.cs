@@ -83,7 +83,7 @@ public sealed class FirstLookTests(SmallDemo hub, Chromium chromium)
         await Assertions.Expect(Button(phone, "Your legislators")).ToBeFocusedAsync();
         await Assertions.Expect(Part(phone, "Your legislators").Locator("li").First).ToBeVisibleAsync();
 
-        await Open(phone, "/groups");
+        await Open(phone, "/people/eq-chair");
         await phone.Page.Locator("#first-look a[href='/directory']").First.DispatchEventAsync("click");
         await phone.Page.Locator("#q").FillAsync("daviss");
         await phone.Page.Keyboard.PressAsync("ArrowLeft");

@@ -94,7 +94,7 @@ public sealed class SlowLineTests(SmallDemo hub, Chromium chromium)
 
         await finger.HoldTheLine();
         await Press(chair, "Next speaker: A resident");
-        await finger.HeldBack("has the floor");
+        await finger.HeldBack("A grocer, you have");
         await chair.Page.Locator(".next-step .script").EvaluateAsync("words => words.remove()");
         await Finger.FreeTheLineAndWaitForFocus(chair.Page);
 

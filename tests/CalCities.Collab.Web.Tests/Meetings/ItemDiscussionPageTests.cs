@@ -17,8 +17,8 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The room's discussion on a real hub. Item 1 is on a bill that the committee discusses, and item 2 has no discussion.</summary>
 public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shared), IClassFixture<GrainHost>
 {
-    private const string Trees = "Only the group and staff read it. All posts: Who waters them?";
-    private const string Question = "Everyone with an account reads it. All posts: A side question";
+    private const string Trees = "All posts: Who waters them?";
+    private const string Question = "All posts: A side question";
     private const string Unsent = "Between us, our council";
 
     private GroupId eq;
@@ -131,7 +131,7 @@ public sealed class ItemDiscussionPageTests(GrainHost shared) : PagesOnAHub(shar
         await Shows(page, ".left-behind p", "Someone has started this item’s discussion. Your post will go there.");
         Assert.Null((await box.Post(Unsent)).Refusal);
 
-        await Shows(page, ".room-thread", "Only the group and staff read it. All posts: Rates");
+        await Shows(page, ".room-thread", "All posts: Rates");
         var writers = await Writers(begun);
         Assert.Equal([ben, ana], writers);
     }

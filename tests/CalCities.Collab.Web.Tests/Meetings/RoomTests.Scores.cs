@@ -38,8 +38,8 @@ public sealed partial class RoomTests
         var closed = Do(new[] { Chair, Ana, Ben }.Aggregate(VoteOpen(TallyPolicy.Live), CastYes), Chair, new CloseVote(1));
         var withAnother = Do(closed, Clerk, new AddItem(new(ItemKind.Informational, "Water", null, null, [])));
 
-        Assert.Equal("Next The chair can adjourn the meeting", Words(CardOf(closed, Ana).Find(".up-next")));
-        Assert.Equal("Next 2. Water", Words(CardOf(withAnother, Ana).Find(".up-next")));
+        Assert.Equal("What happens next The chair can adjourn the meeting", Words(CardOf(closed, Ana).Find(".up-next")));
+        Assert.Equal("What happens next Water", Words(CardOf(withAnother, Ana).Find(".up-next")));
 
         FakeMeeting CastYes(FakeMeeting meeting, Actor.Person voter) => Do(meeting, voter, new Cast(1, voter.Member, Choice.Yes, 1));
     }

@@ -30,6 +30,7 @@ public sealed partial class RoomTests
             (roll, "Change Mayor, Biggs", null),
             (Called, "Recognize Mayor, Biggs", new RecognizeMember(Ben.Member)),
             (AsksForMotion, "Mayor, Biggs moves", asPresented),
+            (Do(AsksForMotion, Ana, new AskToSpeak(Ana.Member, Side.For)), "Mayor, Biggs moves", asPresented),
             (Do(AsksForMotion, Ana, ToWrite), "Mayor, Biggs seconds", new SecondMotion(1, Ben.Member)),
             (Debated(TallyPolicy.Live), "Recognize Mayor, Biggs", new RecognizeMember(Ben.Member)),
             (Do(AsksForMotion, Ben, new StepOut(Ben.Member)), "Change Mayor, Biggs", null),

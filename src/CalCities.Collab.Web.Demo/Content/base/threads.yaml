@@ -137,8 +137,7 @@ threads:
       words:
         position: SupportIfAmended
         condition: >-
-          the state defines which communities count as overburdened, the hearing is held within 180 days, and the applicant pays
-          for the hearing
+          the state defines “overburdened”; the hearing is held within 180 days; the applicant pays for the hearing
   - at: -3 14:50
     by: eq-member-25
     do: threads.suggest-change
@@ -149,8 +148,7 @@ threads:
       words:
         position: SupportIfAmended
         condition: >-
-          the state defines which communities count as overburdened, the hearing is held within 180 days, and the applicant pays
-          for the hearing and its notices
+          the state defines “overburdened”; the hearing is held within 180 days; the applicant pays for the notices
   - { at: -3 16:05, by: eq-member-07, do: threads.accept-change, with: { proposal: 1, version: 1, suggestion: 1 } }
   - at: -2 08:35
     by: eq-member-20
@@ -162,8 +160,7 @@ threads:
       words:
         position: SupportIfAmended
         condition: >-
-          the state defines which communities count as overburdened, the hearing is held within 90 days, and the applicant pays
-          for the hearing and its notices
+          the state defines “overburdened”; the hearing is held within 90 days; the applicant pays for the notices
   - { by: eq-vice-chair, do: threads.sound, with: { proposal: 1, version: 2, answer: Can } }
   - { by: eq-member-01, do: threads.sound, with: { proposal: 1, version: 2, answer: Can } }
   - { by: eq-member-07, do: threads.sound, with: { proposal: 1, version: 2, answer: Can } }

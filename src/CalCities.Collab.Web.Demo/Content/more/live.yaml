@@ -222,7 +222,7 @@ liveMeeting:
   - { kind: Action, title: "AB 762: disposable vapes", bill: AB 762, recommends: { position: Support }, no: 3 }
   - { kind: Action, title: "SB 72: water supply targets", bill: SB 72, moved: { position: Support }, no: 18, abstain: 2 }
   - { kind: Action, title: "AB 1153: illegal dumping", bill: AB 1153, recommends: { position: Support }, no: 6, abstain: 3 }
-  - { kind: Action, title: "SB 594: public hearings on new landfills", bill: SB 594, no: 13, abstain: 1 }
+  - { kind: Action, title: "SB 594: hearings on new landfills", bill: SB 594, no: 13, abstain: 1 }
 
 # A meeting that begins when a visitor comes can't be noticed a day ahead.
 scripts:

@@ -19,6 +19,12 @@ public sealed record OwnStep(string Key, string Label, string About, string Addr
 /// <param name="Announcements">For screen readers, in place of the words: a line for each vote, so that only a new one is spoken.</param>
 public sealed record OwnVoteLine(string Words, OwnStep? Step, string? Announcements = null)
 {
+    /// <summary>The first of its words, where they name the legislator. The page can set them apart.</summary>
+    public string Subject { get; init; } = "";
+
+    /// <summary>What to ask for in a call, such as "Ask for an aye."</summary>
+    public string? Advice { get; init; }
+
     /// <summary>It is about other bills than the one at the top of the page, and shown on request.</summary>
     public bool IsFolded { get; init; }
 }
@@ -123,8 +129,10 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
         foreach (var person in ToCallAhead(city, bill))
         {
             var vote = SideOf(city, bill)!.AsksForAye is true ? "an aye" : "a no";
-            var words = $"Your {person.TitledName} votes on {bill.Number}. Ask for {vote}.";
-            yield return (person, new(words, CallTo(person, bill), Announcements(person)));
+            var subject = $"Your {person.TitledName}";
+            var verb = HasVotes(bill) ? "hasn’t voted" : "votes";
+            var line = new OwnVoteLine($"{subject} {verb} on {bill.Number}.", CallTo(person, bill), Announcements(person));
+            yield return (person, line with { Subject = subject, Advice = $"Ask for {vote}." });
         }
 
         foreach (var (person, ballot, verdict) in ToWrite(city, bill))
@@ -142,7 +150,7 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
         var isToCome = (isLive || hearing.Day >= Today) && bill.Status == HearingStatus.Set && !bill.IsFinished();
         if (!isToCome || IsOnCall(bill) || SideOf(city, bill)?.AsksForAye is null)
             return [];
-        var hasVotes = OpenRoll.Of(bill) is { } roll && roll.Ayes + roll.Noes > 0;
+        var hasVotes = HasVotes(bill);
         return from person in background.Legislature.Representing(city)
                where hearing.IsFloor ? person.Latest.District.Chamber == District.ChamberOf(hearing.Committee) : Sits(person)
                where !hasVotes || BallotOf(person, bill) == Ballot.NotVoting
@@ -154,6 +162,8 @@ public sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackgro
 
     private static OwnStep StepOf(Legislator person, BillHeard bill, string kind, string label, string address) =>
         new($"{kind}-{bill.Bill}-{person.Id}", label, $"{person.TitledName}, about {bill.Number}", address);
+
+    private static bool HasVotes(BillHeard bill) => OpenRoll.Of(bill) is { } roll && roll.Ayes + roll.Noes > 0;
 
     private static bool IsOnCall(BillHeard bill) => OpenRoll.Of(bill) is { IsOnCall: true };
 

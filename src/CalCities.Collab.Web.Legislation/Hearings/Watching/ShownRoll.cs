@@ -11,6 +11,12 @@ public sealed record CommitteeSeat(LegislatorId? Legislator, string Name, Ballot
 /// <summary>A roll as watchers see it.</summary>
 public static class ShownRoll
 {
+    /// <summary>With more seats, their names would run into each other.</summary>
+    private const int MaxNamedSeats = 7;
+
+    /// <summary>With more seats, a ring around one would touch its neighbors.</summary>
+    private const int MaxKnownSeats = 15;
+
     /// <summary>The votes by name on a bill, open or final; empty where they aren't known.</summary>
     public static ImmutableArray<MemberVote> VotesOn(BillHeard bill, HearingId hearing, HearingBackground background)
     {
@@ -63,6 +69,22 @@ public static class ShownRoll
             IsOfLegislators = true,
             WantsNo = bill.Position?.AsksForAye() == false,
         };
+    }
+
+    /// <summary>The chart of a score, which says whose each seat is if the committee is small and each member's vote is known.</summary>
+    public static SeatCount ChartOf(Score score, ImmutableArray<CommitteeSeat> seats)
+    {
+        var chart = score.ToSeats();
+        var ayes = seats.Where(seat => seat.Ballot == Ballot.Aye).ToList();
+        var noes = seats.Where(seat => seat.Ballot == Ballot.No).ToList();
+        if (seats.Length > MaxKnownSeats || (seats.Length, ayes.Count, noes.Count) != (chart.Total, score.Yes, score.No))
+            return chart;
+
+        var others = seats.Where(seat => seat.Ballot is not (Ballot.Aye or Ballot.No));
+        var fromLeft = ayes.Concat(others).Concat(noes);
+        var hasRoomForNames = seats.Length <= MaxNamedSeats;
+        var names = fromLeft.Select(seat => new SeatName(hasRoomForNames ? seat.Name : null, $"of-{seat.Legislator}"));
+        return chart with { Names = [.. names] };
     }
 
     /// <summary>"One more aye passes it."; empty where the committee's size isn't known.</summary>

@@ -44,7 +44,7 @@ internal static class SpeakerActions
         {
             Group = "What do you want to say?",
             Against = side == Side.PointOfOrder && against is { Yields: true } ? null : against,
-            Done = "You are on the list.",
+            Done = "You asked to speak.",
         });
     }
 

@@ -7,11 +7,11 @@ namespace CalCities.Collab.Meetings.Floor.Chairing;
 /// </summary>
 internal static class ChairScript
 {
-    /// <summary>Null for anyone who doesn't run this meeting.</summary>
+    /// <summary>Null for anyone who neither runs this meeting nor enters a vote from paper.</summary>
     public static NextStep? For(Room room)
     {
         if (!room.Role.HasScript)
-            return null;
+            return room.RollCallToEnter is null ? null : new("", null) { Note = "Enter each member’s vote from the sheet." };
         if (room.Session is not { } session)
             return BeforeTheRoll(room);
         if (!room.IsSitting)
@@ -174,11 +174,14 @@ internal static class ChairScript
     private static NextStep WithSpeaker(Room room, Session session, NextStep step)
     {
         var speakers = session.Speakers;
-        if (speakers.Speech is { } speech)
-            step = step with { Note = $"{speech.Speaker.Name} has the floor. {step.Note}".TrimEnd() };
+
         // She doesn't call for a vote over the last speaker.
-        if (speakers is { Speech: not null, Waiting.IsEmpty: true } && step.Next?.Command is MeetingCommand.OpenVote)
-            return new NextStep("", SpeakerActions.EndSpeech) { Note = step.Note }.Or(step.Next);
+        if (speakers is { Speech: { } speech, Waiting.IsEmpty: true } && step.Next?.Command is MeetingCommand.OpenVote)
+        {
+            var note = $"{speech.Speaker.Name} has the floor. {step.Note}".TrimEnd();
+            return new NextStep("", SpeakerActions.EndSpeech) { Note = note }.Or(step.Next);
+        }
+
         if (speakers.Waiting is not [var first, ..] || Parliamentarian.Validate(session, room.Officer, first) is not null)
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;
@@ -189,7 +192,9 @@ internal static class ChairScript
         var thanks = speakers.Speech is null ? "" : "Thank you. ";
         var floor = first.Side == Side.PointOfOrder ? "please state your point of order" : $"you have {MeetingWords.Minutes(seconds)}";
         var rollCall = step.Others.FirstOrDefault(action => action.Command is MeetingCommand.OpenVote);
-        return new NextStep($"{thanks}{first.Name}, {floor}.", recognize) { Note = step.Note }
+
+        // A raised hand must not change what her next tap on a name does.
+        return new NextStep($"{thanks}{first.Name}, {floor}.", recognize) { Note = step.Note, AsksForMotion = step.AsksForMotion }
             .Or(step.Others.Where(action => action.Command is not MeetingCommand.OpenVote).Prepend(step.Next))
             .Or(step.Next?.Command is MeetingCommand.OpenVote ? null : rollCall);
     }

@@ -114,7 +114,7 @@ internal static class VoteScript
             Note = awaited == 1 && room.OwesBallot
                 ? "Only your own vote is missing."
                 : $"Waiting for {Plural.Of(awaited, "member")}.",
-        }.Or(awaited < room.Session!.Attending ? VoteActions.RecordSilent(room) : null);
+        };
     }
 
     /// <summary>The count is part of the closing button's name, so a press just after it changed is stopped like any other.</summary>

@@ -27,6 +27,9 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
 
     public bool IsRefused { get; init; }
 
+    /// <summary>A remote member who is awaited and has the meeting's page open.</summary>
+    public bool CanVoteOnDevice { get; init; }
+
     /// <summary>Its vote and its note, as the row says them.</summary>
     public string Status => Choice is { } cast ? $"{MeetingWords.Of(cast)}{(Note.Length > 0 ? ", " : "")}{Note}" : Note;
 
@@ -53,8 +56,10 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
             return row with { State = CallState.Out, Choice = ballot?.Choice, Note = SharedRoll.Where(seat, room) };
         if (isAwaited && vote.Unanswered.Contains(holder))
             return row with { State = CallState.SecondCall, Note = "second call" };
+        if (isAwaited && seat.IsRemote && room.IsConnected(seat))
+            return row with { State = CallState.FirstCall, Note = "remote", CanVoteOnDevice = true };
         if (isAwaited)
-            return row with { State = CallState.FirstCall, Note = seat.IsRemote && !room.IsConnected(seat) ? "offline" : "" };
+            return row with { State = CallState.FirstCall, Note = seat.IsRemote ? "offline" : "" };
         if (ballot is { IsEntered: true })
             return row with { State = CallState.Entered, Choice = ballot.Choice };
         if (ballot is not null)

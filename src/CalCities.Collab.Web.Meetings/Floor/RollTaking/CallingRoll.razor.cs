@@ -1,4 +1,5 @@
 using CalCities.Collab.Live;
+using CalCities.Collab.Meetings.Floor.Actions;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -14,6 +15,11 @@ public sealed partial class CallingRoll : ScriptComponent
     private bool hasScriptFailed;
 
     [Parameter, EditorRequired] public required Room Room { get; set; }
+
+    /// <summary>Null until somebody has voted, so that nobody marks the whole body as silent.</summary>
+    private MeetingAction? RecordSilent => Room.Role.HasScript && SharedTally.Of(Room.View).Awaited < Room.Session!.Attending
+        ? VoteActions.RecordSilent(Room)
+        : null;
 
     /// <summary>A clerk begins at the first name. A chair, whose members may all vote on their phones, begins with a tap on one.</summary>
     internal static bool BeginsAtOnce(Room room) =>
@@ -31,18 +37,4 @@ public sealed partial class CallingRoll : ScriptComponent
             StateHasChanged();
         }
     }
-
-    /// <summary>Nobody is called a second time from a sheet of paper.</summary>
-    private static CalledAnswer[] AnswersIn(BallotBox vote)
-    {
-        var silence = vote.TakenOnPaper is null ? CalledAnswer.NoAnswer : CalledAnswer.NotVoting;
-        return [CalledAnswer.Yes, CalledAnswer.No, CalledAnswer.Abstain, silence];
-    }
-
-    private static string LabelOf(CalledAnswer answer) => answer switch
-    {
-        CalledAnswer.NoAnswer => "No answer",
-        CalledAnswer.NotVoting => "Not voting",
-        _ => answer.ToString(),
-    };
 }

@@ -68,8 +68,9 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
          where OutcomeSteps.ItemsOf(thread, plan, meetings)
              .Any(item => plan.Items.Contains(item) && (meeting.Session is not { } session || !ItemResults.IsSettled(plan, session, item)))
          orderby plan.Starts
-         select new PostInsert(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",
-             $"/meetings/{meeting.Meeting}")).FirstOrDefault();
+         let whose = plan.Group == thread.Head!.Group ? "the" : "the Board’s"
+         let text = $"On {whose} agenda for {California.Date(plan.Starts)}"
+         select new PostInsert(plan.Starts, text, $"/meetings/{meeting.Meeting}")).FirstOrDefault();
 
     private static PostInsert? Headline(ThreadId thread, ImmutableArray<OutcomeStep> steps, PostInsert? upcoming)
     {

@@ -18,6 +18,10 @@ public enum SeatKind
 /// <param name="Label">What the key calls these seats, such as "to vote". Empty leaves them out of the key.</param>
 public readonly record struct SeatGroup(SeatKind Kind, int Count, string Label);
 
+/// <param name="Name">Null where the chart has no room for names.</param>
+/// <param name="Key">A class for its label, by which a page can point out its reader's own seat.</param>
+public readonly record struct SeatName(string? Name, string Key);
+
 /// <summary>People who vote or take a side, counted for a <see cref="SeatChart"/>.</summary>
 /// <param name="Groups">From left to right.</param>
 /// <param name="Figure">The large number in the middle, such as "17–8".</param>
@@ -33,8 +37,11 @@ public sealed record SeatCount(ImmutableArray<SeatGroup> Groups, string Figure, 
     /// <summary>True if the league wants a vote to fail, so that No is green and Yes is red.</summary>
     public bool WantsNo { get; init; }
 
-    /// <summary>So many seats from the left are shaded, as those that would carry a motion.</summary>
+    /// <summary>So many seats from the left have a green line over them, as those that would carry a motion.</summary>
     public int Majority { get; init; }
+
+    /// <summary>Whose each seat is, from left to right. Empty if that isn't shown.</summary>
+    public ImmutableArray<SeatName> Names { get; init; } = [];
 
     public int Total => Groups.Sum(group => group.Count);
 

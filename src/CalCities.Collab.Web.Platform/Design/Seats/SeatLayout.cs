@@ -44,6 +44,16 @@ internal sealed class SeatLayout
 
     public int Height => outerRadius + 2 * Margin;
 
+    /// <summary>An SVG path that runs outside the seats, from the left end to the last of so many.</summary>
+    public string ArcOver(int seats)
+    {
+        var middle = outerRadius + Margin;
+        var last = Places[Math.Min(seats, Places.Length) - 1];
+        var radius = outerRadius + Spacing - SeatRadius / 2;
+        var end = ToPoint(Math.Atan2(middle - last.Y, last.X - middle), radius);
+        return FormattableString.Invariant($"M{middle - radius} {middle + SeatRadius}V{middle}A{radius} {radius} 0 0 1 {end.X} {end.Y}");
+    }
+
     private static int Capacity(int radius) => (int)(Math.PI * radius / Spacing) + 1;
 
     /// <summary>Each row gets seats in proportion to its length, and spreads them from end to end.</summary>

@@ -1,5 +1,6 @@
 using CalCities.Collab.Live.Html;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Rendering;
 
 namespace CalCities.Collab.Design.Seats;
 
@@ -12,10 +13,13 @@ internal sealed class SharedSeats
     private const int MaxWedges = 32;
     private const int ChartsRemembered = 64;
 
+    /// <summary>With more seats, a ballot is a plain circle or square. That takes a quarter of the bytes, for many more readers.</summary>
+    private const int MaxDetailedSeats = 150;
+
     private static readonly object Host = new();
     private static readonly Memo<Block<SeatGroup>, SharedSeats> Charts = new(ChartsRemembered);
     private static readonly Memo<int, SeatLayout> Layouts = new(ChartsRemembered);
-    private static readonly Memo<(SeatLayout Layout, int Seats), SharedHtml> Shades = new(ChartsRemembered);
+    private static readonly Memo<(SeatLayout Layout, int Seats), SharedHtml> Lines = new(ChartsRemembered);
 
     private SharedSeats(ImmutableArray<SeatGroup> groups)
     {
@@ -24,7 +28,8 @@ internal sealed class SharedSeats
 
         var seats = SeatsFromLeft(groups).Zip(Layout.Places, (seat, place) => seat with { X = place.X, Y = place.Y });
         var seatsInWedge = total / MaxWedges + 1;
-        Wedges = [.. seats.Chunk(seatsInWedge).Select(wedge => SharedHtml.Of(Draw(wedge)))];
+        var isPlain = total > MaxDetailedSeats;
+        Wedges = [.. seats.Chunk(seatsInWedge).Select(wedge => SharedHtml.Of(Draw(wedge, isPlain)))];
     }
 
     public SeatLayout Layout { get; }
@@ -36,23 +41,15 @@ internal sealed class SharedSeats
 
     public static string ShapeOf(SeatKind kind) => $"icons.svg#{kind.ToString().ToLowerInvariant()}";
 
-    /// <summary>The shade behind so many seats from the left.</summary>
-    public SharedHtml Behind(int seats) =>
-        Shades.Get(Host, (Layout, seats), static shade => SharedHtml.Of(DrawShade(shade.Layout, shade.Seats)));
+    /// <summary>The line over so many seats from the left.</summary>
+    public SharedHtml LineOver(int seats) =>
+        Lines.Get(Host, (Layout, seats), static line => SharedHtml.Of(DrawLine(line.Layout, line.Seats)));
 
-    /// <summary>A thick line through each row's seats, as far as they are shaded. The lines overlap, so that they make one band.</summary>
-    private static RenderFragment DrawShade(SeatLayout layout, int seats) => builder =>
+    private static RenderFragment DrawLine(SeatLayout layout, int seats) => builder =>
     {
-        builder.OpenElement(0, "g");
+        builder.OpenElement(0, "path");
         builder.AddAttribute(1, "class", "majority");
-        foreach (var row in layout.Places.Take(seats).GroupBy(place => place.Row))
-        {
-            var points = row.Prepend(row.First()).Select(place => FormattableString.Invariant($"{place.X},{place.Y}"));
-            builder.OpenElement(2, "polyline");
-            builder.AddAttribute(3, "points", string.Join(' ', points));
-            builder.CloseElement();
-        }
-
+        builder.AddAttribute(2, "d", layout.ArcOver(seats));
         builder.CloseElement();
     };
 
@@ -68,7 +65,29 @@ internal sealed class SharedSeats
         }
     }
 
-    private static RenderFragment Draw(Seat[] seats) => builder =>
+    private static RenderFragment Draw(Seat[] seats, bool isPlain) => builder =>
+    {
+        foreach (var alike in seats.GroupBy(seat => (seat.Kind, seat.IsNewest)))
+        {
+            var (kind, isNewest) = alike.Key;
+            var hasPlainShape = kind is SeatKind.Yes or SeatKind.No or SeatKind.Voted or SeatKind.Empty;
+            if (isPlain && hasPlainShape)
+                DrawDots(builder, alike, $"dots {kind.ToString().ToLowerInvariant()}{(isNewest ? " newest" : "")}");
+            else
+                DrawShapes(builder, alike);
+        }
+    };
+
+    /// <summary>Each seat is a line of no length, whose end the stylesheet makes round or square.</summary>
+    private static void DrawDots(RenderTreeBuilder builder, IEnumerable<Seat> seats, string look)
+    {
+        builder.OpenElement(0, "path");
+        builder.AddAttribute(1, "class", look);
+        builder.AddAttribute(2, "d", string.Concat(seats.Select(seat => FormattableString.Invariant($"M{seat.X} {seat.Y}h0"))));
+        builder.CloseElement();
+    }
+
+    private static void DrawShapes(RenderTreeBuilder builder, IEnumerable<Seat> seats)
     {
         foreach (var seat in seats)
         {
@@ -79,7 +98,7 @@ internal sealed class SharedSeats
             builder.AddAttribute(4, "class", seat.IsNewest ? "newest" : null);
             builder.CloseElement();
         }
-    };
+    }
 
     private readonly record struct Seat(SeatKind Kind, bool IsNewest, int X, int Y);
 }

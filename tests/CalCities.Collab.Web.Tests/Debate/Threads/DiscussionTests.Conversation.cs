@@ -23,7 +23,7 @@ public sealed partial class DiscussionTests
         page = await Show(chair);
         await Press(page, "1 agreed with an earlier version");
         await Reads(page, "#post-p1 :is(.chip, .history p)", "▲ Support", "Support it.", "Mayor, Davis agreed with this version");
-        await Reads(page, ".stand .key", "0 Support 0 If amended 1 Oppose");
+        await Reads(page, ".stand .key", "0 Support 0 If amended 1 Haven’t said 1 Oppose");
         await Press(page, "Agree");
         await Reads(page, "#post-p1 .count-of", "Who agrees");
     }

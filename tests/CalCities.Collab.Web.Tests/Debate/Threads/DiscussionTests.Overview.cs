@@ -29,7 +29,7 @@ public sealed partial class DiscussionTests
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
             () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)));
-        Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".stand .key")));
+        Assert.Equal("3 Support 0 If amended 1 Haven’t said 3 Oppose", Words(page.Find(".stand .key")));
         Assert.Equal("3 Support 0 If amended 3 Oppose", Words(page.Find(".to-overview .key")));
 
         await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));

@@ -124,7 +124,7 @@ public sealed partial class HearingResultTests : HearingMailSteps
 
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 4, 3), SomeCommittee.Roll(Monday, 2, "Reconsideration.", 9, 0));
         Assert.Equal(["Failed; it needed 7. It may be voted on again", "official.", "4–3", "District 4 Aye"],
-            (await davis.Read(Page)).Says("#now :is(.headline, .certainty, .figure), .of-4"));
+            (await davis.Read(Page)).Says("#now :is(.headline, .certainty, .figure), li.of-4"));
     }
 
     [Theory]
@@ -141,7 +141,7 @@ public sealed partial class HearingResultTests : HearingMailSteps
 
         var page = await davis.Read(Page);
         Assert.Equal([$"Your {Legislator} votes on AB 9001. Ask for {vote}.", $"Call the office{About}", "On the agenda: AB 9001"],
-            page.Says("#now h2 > :first-child, #own-votes p > *"));
+            page.Says("#now h2, #own-votes p > *"));
         var callPage = await davis.Read(page.QuerySelector("#own-votes a")!.GetAttribute("href")!);
         Assert.Equal("tel:+19165550104", callPage.QuerySelector(".dial a")!.GetAttribute("href"));
         Assert.Empty((await desk.Read(Page)).Says("#own-votes p"));

@@ -27,7 +27,7 @@ public sealed class WatchingTests(WholeHost host) : IClassFixture<WholeHost>
         using HttpClient phone = await host.Browser(mayor), desk = await host.Browser(staff);
 
         var page = await phone.Read($"/hearings/{Today}");
-        Assert.Equal(["Live", "Up now: AB 1", "Next: AB 2"], page.Says("#sitting .chip, #now h2, #next p > :first-child"));
+        Assert.Equal(["Live", "Up now: AB 1", "AB 2"], page.Says("#sitting .chip, #now h2, #next b"));
         Assert.Equal(["2 bills away"], page.Says("[data-copy-of]"));
         Assert.Empty(page.Says("#to-confirm"));
         Assert.Equal(["Confirm 1 report"], (await desk.Read($"/hearings/{Today}")).Says("#to-confirm"));

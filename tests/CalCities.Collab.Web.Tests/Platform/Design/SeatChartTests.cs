@@ -57,12 +57,24 @@ public sealed class SeatChartTests : BunitContext
     [InlineData(SeatChart.MaxSeats, SeatChart.MaxSeats)]
     [InlineData(SeatChart.MaxSeats + 1, 0)]
     public void More_seats_than_can_be_made_out_are_shown_as_one_line(int seats, int drawn) =>
-        Assert.Equal(drawn, Shapes(Chart(new Score(seats, 0).ToSeats())).Count());
+        Assert.Equal(drawn, Dots(Chart(new Score(seats, 0).ToSeats()), "yes"));
+
+    [Fact]
+    public void A_large_body_has_a_plain_dot_for_each_ballot_and_an_abstention_keeps_its_shape()
+    {
+        var chart = Chart(new Score(200, 100, Abstain: 2) { Awaited = 174 }.ToSeats());
+
+        Assert.Equal((200, 174, 100), (Dots(chart, "yes"), Dots(chart, "empty"), Dots(chart, "no")));
+        Assert.Equal(["abstain", "abstain"], Shapes(chart));
+    }
 
     private static double Distance((int X, int Y) one, (int X, int Y) other) => double.Hypot(one.X - other.X, one.Y - other.Y);
 
     private static IEnumerable<string> Shapes(IRenderedComponent<SeatChart> chart) =>
         chart.FindAll(".arc use").Select(seat => seat.GetAttribute("href")!.Split('#')[1]);
+
+    private static int Dots(IRenderedComponent<SeatChart> chart, string kind) =>
+        chart.FindAll($".arc .dots.{kind}").Sum(dots => dots.GetAttribute("d")!.Count('M'));
 
     private IRenderedComponent<SeatChart> Chart(SeatCount count) => Render<SeatChart>(chart => chart.Add(one => one.Of, count));
 }

@@ -21,12 +21,15 @@ public sealed record ConditionCount(
 
     public bool Carries => WouldSupport >= Majority;
 
+    /// <summary>The count that <see cref="Sentence"/> has, such as "22 of 42".</summary>
+    public string Share => Invariant($"{WouldSupport} of {Voters}");
+
     public string Sentence => (Carries, Best.Length) switch
     {
-        (true, 0) => Invariant($"{WouldSupport} of {Voters} support it as it is."),
-        (true, _) => Invariant($"With {Numbers}, {WouldSupport} of {Voters} would support it."),
-        (false, 0) => Invariant($"{WouldSupport} of {Voters} support it so far. A majority is {Majority}."),
-        (false, _) => Invariant($"Even with {Numbers}, only {WouldSupport} of {Voters} would support it. A majority is {Majority}."),
+        (true, 0) => $"{Share} support it as it is.",
+        (true, _) => $"With {Numbers}, {Share} would support it.",
+        (false, 0) => Invariant($"{Share} support it so far. A majority is {Majority}."),
+        (false, _) => Invariant($"Even with {Numbers}, only {Share} would support it. A majority is {Majority}."),
     };
 
     /// <summary>Empty if everyone has named one.</summary>

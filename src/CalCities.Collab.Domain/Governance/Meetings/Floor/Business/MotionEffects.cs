@@ -154,7 +154,9 @@ public static class MotionEffects
         var body = session.Wording().BodyOf(plan, session);
         if (motion.Words.Position is null)
             return $"{body} adopts this motion.{session.Wording().BeyondItsWords(plan, session, motion)}";
-        return $"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.";
+
+        var (verb, position) = session.Power == GroupPower.Decides ? ("takes", "this position") : ("recommends", "it");
+        return motion.AlsoOn.IsEmpty ? $"{body} {verb} {position}." : $"{body} {verb} this position on {SubjectOf(plan, motion)}.";
     }
 
     private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
