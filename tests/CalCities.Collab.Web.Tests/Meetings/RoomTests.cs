@@ -278,7 +278,8 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<LivePanel>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
         Assert.Equal((View(speaking).Session!.Speakers.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
-        await Button(card, "Done speaking").ClickAsync(new());
+        var names = Render<Names>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
+        await Button(names, "Done speaking").ClickAsync(new());
         Assert.Equal(new MeetingCommand.EndSpeech(), sent[^1].Command);
 
         var ended = Do(Do(speaking, Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")), Chair, new MeetingCommand.Recognise(2, 60));
