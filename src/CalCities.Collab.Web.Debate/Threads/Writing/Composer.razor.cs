@@ -87,6 +87,10 @@ public sealed partial class Composer : ScriptComponent
         _ => ("Write to the group", "Post"),
     };
 
+    private int StartingRows => Editing is null ? 1 : 3;
+
+    private string? Placeholder => Editing is null ? Labels.Box : null;
+
     /// <summary>Who would read the post. A queued press carries the audience that the writer saw when she pressed.</summary>
     private string Audience => $"{Group} {Readers}";
 

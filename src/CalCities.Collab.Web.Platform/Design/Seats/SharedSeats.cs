@@ -72,18 +72,20 @@ internal sealed class SharedSeats
             var (kind, isNewest) = alike.Key;
             var hasPlainShape = kind is SeatKind.Yes or SeatKind.No or SeatKind.Voted or SeatKind.Empty;
             if (isPlain && hasPlainShape)
-                DrawDots(builder, alike, $"dots {kind.ToString().ToLowerInvariant()}{(isNewest ? " newest" : "")}");
+                DrawDots(builder, alike, kind, isNewest);
             else
                 DrawShapes(builder, alike);
         }
     };
 
     /// <summary>Each seat is a line of no length, whose end the stylesheet makes round or square.</summary>
-    private static void DrawDots(RenderTreeBuilder builder, IEnumerable<Seat> seats, string look)
+    private static void DrawDots(RenderTreeBuilder builder, IEnumerable<Seat> seats, SeatKind kind, bool isNewest)
     {
+        var look = $"dots {kind.ToString().ToLowerInvariant()}";
+        var lines = seats.Select(seat => FormattableString.Invariant($"M{seat.X} {seat.Y}h0"));
         builder.OpenElement(0, "path");
-        builder.AddAttribute(1, "class", look);
-        builder.AddAttribute(2, "d", string.Concat(seats.Select(seat => FormattableString.Invariant($"M{seat.X} {seat.Y}h0"))));
+        builder.AddAttribute(1, "class", isNewest ? $"{look} newest" : look);
+        builder.AddAttribute(2, "d", string.Concat(lines));
         builder.CloseElement();
     }
 

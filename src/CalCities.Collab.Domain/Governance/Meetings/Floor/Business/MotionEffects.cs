@@ -155,8 +155,12 @@ public static class MotionEffects
         if (motion.Words.Position is null)
             return $"{body} adopts this motion.{session.Wording().BeyondItsWords(plan, session, motion)}";
 
-        var (verb, position) = session.Power == GroupPower.Decides ? ("takes", "this position") : ("recommends", "it");
-        return motion.AlsoOn.IsEmpty ? $"{body} {verb} {position}." : $"{body} {verb} this position on {SubjectOf(plan, motion)}.";
+        var decides = session.Power == GroupPower.Decides;
+        if (motion.AlsoOn.IsEmpty)
+            return decides ? $"{body} takes this position." : $"{body} recommends it.";
+
+        var verb = decides ? "takes" : "recommends";
+        return $"{body} {verb} this position on {SubjectOf(plan, motion)}.";
     }
 
     private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
